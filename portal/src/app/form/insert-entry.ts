@@ -90,7 +90,8 @@ export class InsertEntry {
     }));
     const isAdded = await this.attempt.run(async () => {
       const [typed, chosen] = [Number(keys['sequence-id']), Number(this.chosen())];
-      if (this.isBefore() && this.isNumbered() && typed >= chosen) throw Problem.local(`With ${typed}, it would not stand before ${chosen}. Choose a lower sequence ID.`);
+      if (this.isBefore() && this.isNumbered() && typed >= chosen)
+        throw Problem.local(`With ${typed}, it would not stand before ${chosen}. Choose a lower sequence ID.`);
       if (await addImporting(this.injector, operations)) this.done.emit();
     });
     return isAdded ? [] : Problem.from(this.attempt.failure()).violations;

@@ -41,7 +41,10 @@ export function placeOf({ resource }: Alarm): Path {
 
 /** The qualifier `default` is the name of a target's only backend, which nobody has given it. Nor is the id of a rollout a name. */
 export function whatOf({ type, qualifier }: Alarm): string {
-  return label(withoutModule(type)) + (qualifier && type !== 'not-recovered' && !/^(default|[0-9a-f]{20})$/.test(qualifier) ? `: ${qualifier}` : '');
+  return (
+    label(withoutModule(type)) +
+    (qualifier && type !== 'not-recovered' && !/^(default|[0-9a-f]{20})$/.test(qualifier) ? `: ${qualifier}` : '')
+  );
 }
 
 /** Returns an alarm's resource as people speak of it, such as "acme / Site berlin". */
@@ -66,7 +69,9 @@ export function worstFirst(list?: AlarmList | null): (Alarm | SimilarAlarms)[] {
 
 /** The worst of those in a few words each. What is beneath an alarm is left out. */
 export function causesOf(list: AlarmList, by: string): string {
-  const names = worstFirst(list).map(one => ('count' in one ? titleOf(one, by) : one.type === 'rollout-went-back' ? whatOf(one) : shortened(one.text.split(/: |\.(?: |$)/)[0])));
+  const names = worstFirst(list).map(one =>
+    'count' in one ? titleOf(one, by) : one.type === 'rollout-went-back' ? whatOf(one) : shortened(one.text.split(/: |\.(?: |$)/)[0]),
+  );
   const more = (list.groups?.length ?? 0) + list.total - list.counts['closed'] - CAUSES_MAX;
   return [...names.slice(0, CAUSES_MAX), ...(more > 0 ? [`and ${more} more`] : [])].join(' · ');
 }
@@ -113,7 +118,13 @@ export function verdict({ isConnected, alarms, waiting, hasFailed, figures }: Kn
     ...failing(figures ?? []),
     ...(shelved ? [shelved === 1 ? 'one alarm is shelved' : `${shelved} alarms are shelved`] : []),
   ];
-  const listed = (phrases: string[]) => not(phrases.map((one, index) => (index && index === phrases.length - 1 ? `and ${one}` : one)).join(', ').replace(/^o/, 'O'));
+  const listed = (phrases: string[]) =>
+    not(
+      phrases
+        .map((one, index) => (index && index === phrases.length - 1 ? `and ${one}` : one))
+        .join(', ')
+        .replace(/^o/, 'O'),
+    );
   if (waiting) return listed([...faults, waits]);
   if (hasFailed || alarms?.fresh === false) return not('Not everything could be checked');
   if (alarms === undefined || waiting === undefined || !figures) return not('Checking');

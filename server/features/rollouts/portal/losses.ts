@@ -57,7 +57,9 @@ export class Losses {
         ({ time, targets }) => isJustBefore(Date.parse(time)) && !targets.some(one => one.target === target && one.imported),
       );
       // Only a single transaction says whether it was taken back.
-      const listed = await Promise.all(changes.slice(0, CHANGES_MAX).map(one => this.transactions.getIfSmall(one.transaction, abortSignal).catch(() => one)));
+      const listed = await Promise.all(
+        changes.slice(0, CHANGES_MAX).map(one => this.transactions.getIfSmall(one.transaction, abortSignal).catch(() => one)),
+      );
       const entries = losses.slice(0, LOSSES_MAX).map(one => {
         const place = parsePath(one.path);
         return { ...one, place, name: Object.values(place.at(-1)?.keys ?? {}).join(' '), what: one.what.replace(/ up$/, '') };

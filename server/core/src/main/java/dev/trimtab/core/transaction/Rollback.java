@@ -1,6 +1,5 @@
 package dev.trimtab.core.transaction;
 
-import java.util.OptionalLong;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Migrated;
@@ -39,6 +38,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -107,7 +107,8 @@ final class Rollback {
     void requireNotUndone(ConfigStore store) {
         OptionalLong undo = conflicts.isEmpty() ? OptionalLong.empty() : ReverseHistory.undoOf(store, transaction);
         if (undo.isPresent()) {
-            throw new Failure.FailedPrecondition("transaction " + transaction.index() + " was undone already, by transaction " + undo.getAsLong())
+            throw new Failure.FailedPrecondition("transaction " + transaction.index()
+                            + " was undone already, by transaction " + undo.getAsLong())
                     .asException();
         }
     }

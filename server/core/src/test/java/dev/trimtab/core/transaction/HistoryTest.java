@@ -132,8 +132,13 @@ class HistoryTest {
         assertThat(catchThrowableOfType(FailureException.class, () -> rollbacks.rollBack(ADMIN, 9, "", false)))
                 .hasMessage("transaction 9 was undone already, by transaction 10");
         assertThat(history.undoOf(history.require(ADMIN, 9))).hasValue(10);
-        assertThat(history.page(ADMIN, HistoryFilter.ALL, Long.MAX_VALUE, 1).entries().getFirst().transaction().targets())
-                .hasEntrySatisfying(OTHER, change -> assertThat(change.lineage().isUndo()).isTrue());
+        assertThat(history.page(ADMIN, HistoryFilter.ALL, Long.MAX_VALUE, 1)
+                        .entries()
+                        .getFirst()
+                        .transaction()
+                        .targets())
+                .hasEntrySatisfying(
+                        OTHER, change -> assertThat(change.lineage().isUndo()).isTrue());
 
         rollbacks.rollBack(ADMIN, 10, "", false);
         server.commit(update(OTHER, "/item[name=pen]/price", "11"));

@@ -133,7 +133,9 @@ record Meter(String core, String zone, Reading last, Map<String, Totals> totals)
                 String labels = "{core=\"%s\",period=\"%s\",date=\"%s\"".formatted(core, period.name, period.date);
                 Map<String, Bytes> phones = new HashMap<>(known.phones);
                 if (period.isPresent()) { // an alarm about a phone that is switched off needs a value to clear
-                    totals.values().forEach(other -> other.phones.keySet().forEach(imsi -> phones.putIfAbsent(imsi, Bytes.NONE)));
+                    totals.values()
+                            .forEach(other ->
+                                    other.phones.keySet().forEach(imsi -> phones.putIfAbsent(imsi, Bytes.NONE)));
                 }
                 phones.forEach((imsi, used) -> {
                     if (imsi.equals(NOBODY)) {

@@ -108,7 +108,8 @@ final class NftCounters {
             }
         }
         if (marks < 2 && isOfAnother && hasCounted) {
-            throw new IOException("another exporter has taken over the table " + name + "; stop one of them, and restart the other");
+            throw new IOException(
+                    "another exporter has taken over the table " + name + "; stop one of them, and restart the other");
         }
         hasCounted |= marks == 2;
         return marks == 2 ? Optional.of(counters) : Optional.empty();
@@ -135,7 +136,10 @@ final class NftCounters {
     private String run(String input, String... arguments) throws IOException {
         Process process;
         try {
-            process = new ProcessBuilder(Stream.concat(nft.stream(), Stream.of(arguments)).toList()).redirectErrorStream(true).start();
+            process = new ProcessBuilder(
+                            Stream.concat(nft.stream(), Stream.of(arguments)).toList())
+                    .redirectErrorStream(true)
+                    .start();
         } catch (IOException e) {
             throw new IOException("the program " + nft.getFirst() + " cannot be started; install nftables", e);
         }
@@ -147,7 +151,8 @@ final class NftCounters {
         }
         String output = new String(process.getInputStream().readAllBytes(), UTF_8);
         if (process.onExit().join().exitValue() != 0) {
-            String error = output.lines().findFirst().orElse("no answer in time").replaceFirst("^.*Error: ", "");
+            String error =
+                    output.lines().findFirst().orElse("no answer in time").replaceFirst("^.*Error: ", "");
             throw new IOException("nft: " + error + advice(error));
         }
         return output;

@@ -2,7 +2,6 @@ package dev.trimtab.adapter.open5gs.usage;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.net.BindException;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -14,6 +13,7 @@ import dev.trimtab.adapter.kit.http.HttpPatience;
 import dev.trimtab.adapter.kit.http.JsonHttp;
 import dev.trimtab.adapter.kit.http.Login;
 import java.io.IOException;
+import java.net.BindException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,7 +61,10 @@ public final class UsageExporter implements AutoCloseable {
         } catch (IOException e) {
             lock.close();
             throw e instanceof BindException
-                    ? new IOException("port " + settings.listen().getPort() + " cannot be opened (" + e.getMessage() + "); choose another with --listen", e)
+                    ? new IOException(
+                            "port " + settings.listen().getPort() + " cannot be opened (" + e.getMessage()
+                                    + "); choose another with --listen",
+                            e)
                     : e;
         }
         counters = new NftCounters(settings.nft(), settings.interfaces());

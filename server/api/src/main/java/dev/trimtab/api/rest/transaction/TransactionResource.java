@@ -3,7 +3,6 @@ package dev.trimtab.api.rest.transaction;
 import static dev.trimtab.api.rest.http.Dtos.each;
 import static dev.trimtab.api.rest.http.Dtos.nullIfZero;
 
-import java.util.OptionalLong;
 import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Query;
@@ -17,6 +16,7 @@ import dev.trimtab.core.log.history.HistoryFilter;
 import dev.trimtab.core.read.ReadService;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /** The history: {@code /api/v1/transactions}. */

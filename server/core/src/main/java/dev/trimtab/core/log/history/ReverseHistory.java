@@ -1,24 +1,24 @@
 package dev.trimtab.core.log.history;
 
-import dev.trimtab.model.Revision;
-import dev.trimtab.core.command.TargetChange;
-import com.google.common.collect.Maps;
+import com.google.common.collect.AbstractIterator;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Iterators;
-import java.util.HashSet;
-import java.util.Set;
-import java.util.Map;
-import java.util.OptionalLong;
-import com.google.common.collect.AbstractIterator;
+import com.google.common.collect.Maps;
+import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.CommittedTransaction;
 import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.log.Numbering;
+import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The committed transactions from the newest down, read from the log a few at a time; nothing of them is hidden. */
@@ -96,9 +96,12 @@ public final class ReverseHistory extends AbstractIterator<Transaction> {
 
     /** The transaction that has undone all of another, unless it is undone too. Only the newest ones of a target are searched. */
     public static OptionalLong undoOf(ConfigStore store, Transaction transaction) {
-        Map<TargetId, TargetChange> changes = Maps.filterValues(transaction.targets(), change -> !change.isOnlyRendered());
+        Map<TargetId, TargetChange> changes =
+                Maps.filterValues(transaction.targets(), change -> !change.isOnlyRendered());
         TargetId target = Iterables.getFirst(changes.keySet(), null);
-        if (target == null || store.before(target, Long.MAX_VALUE, 1).stream().allMatch(last -> last.index() == transaction.index())) {
+        if (target == null
+                || store.before(target, Long.MAX_VALUE, 1).stream()
+                        .allMatch(last -> last.index() == transaction.index())) {
             return OptionalLong.empty();
         }
         Set<Revision> undone = new HashSet<>();
@@ -109,7 +112,8 @@ public final class ReverseHistory extends AbstractIterator<Transaction> {
                 break;
             }
             if (!undone.contains(change.revision())) {
-                if (changes.entrySet().stream().allMatch(one -> undoes(next.targets().get(one.getKey()), one.getValue()))) {
+                if (changes.entrySet().stream()
+                        .allMatch(one -> undoes(next.targets().get(one.getKey()), one.getValue()))) {
                     return OptionalLong.of(next.index());
                 }
                 undone.add(change.lineage().undone());

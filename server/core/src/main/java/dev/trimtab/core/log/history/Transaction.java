@@ -113,8 +113,8 @@ public record Transaction(
     /** The same, saying where something was changed and not what. */
     public Transaction withoutEdits() {
         Map<TargetId, TargetChange> bare = new TreeMap<>();
-        targets.forEach(
-                (target, change) -> bare.put(target, new TargetChange(change.model(), change.revision(), List.of()).with(change.lineage())));
+        targets.forEach((target, change) -> bare.put(
+                target, new TargetChange(change.model(), change.revision(), List.of()).with(change.lineage())));
         return new Transaction(index, time, principal, account, comment, idempotencyKey, bare, unchanged);
     }
 

@@ -51,7 +51,9 @@ record UsageReport(Prometheus prometheus, Prometheus.@Nullable Server server, St
                                     + missed("period=\"this-month\""))
                     .isEmpty();
             return notMeasured(
-                    isSilent ? SILENT : "Prometheus has no totals of that month from a usage exporter with --core " + core + ".");
+                    isSilent
+                            ? SILENT
+                            : "Prometheus has no totals of that month from a usage exporter with --core " + core + ".");
         }
         if (months.size() > 1) {
             return notMeasured("The usage exporters of this core differ in their time zone or month.");
