@@ -331,17 +331,17 @@ it('shows a change while it is checked, and a loss with the commit before it', a
   await portal.request('POST', `/api/v1/rollouts/${rollout}/abort`, { reason: 'enough', goBack: true });
   await page.getByText('rolled back', { exact: true }).first().waitFor();
 
+  const { transaction } = await portal.request('POST', '/api/v1/transactions', { operations, comment: 'Name it again' });
+  test.after(() => portal.request('POST', `/api/v1/transactions/${transaction}/rollback`));
   const losses = [{ what: 'BGP neighbours up', path: PORT, state: 'down', since: new Date().toISOString() }];
   await page.route('**/losses', route => route.fulfill({ json: { working: 0, losses } }));
   await page.goto(`${portal.url}/portal/targets/north-2`);
   const card = page.getByRole('region', { name: 'Lost neighbours' });
   await card.getByText('(BGP neighbours): down').waitFor();
-  await card
-    .getByRole('listitem')
-    .filter({ hasText: 'Name the uplink' })
-    .getByRole('link', { name: 'Undo', exact: true })
-    .first()
-    .waitFor();
+  await card.getByRole('link', { name: 'taken back since' }).first().waitFor();
+  const undoOf = hasText => card.getByRole('listitem').filter({ hasText }).getByRole('link', { name: 'Undo', exact: true });
+  await undoOf('Name it again').waitFor();
+  assert.equal(await undoOf(/Name the uplink|taken back|imported/).count(), 0);
   await look(portal, page, 'routers loss');
 });
 

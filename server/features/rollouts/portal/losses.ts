@@ -71,7 +71,7 @@ export class Losses {
         loss: {
           entries,
           more: losses.length - entries.length,
-          changes: listed,
+          changes: listed.map(one => ({ ...one, isUndo: listed.some(other => other['taken-back-by'] === one.transaction) })),
           isCut,
           drift: state?.drift,
           isCompared,

@@ -6,6 +6,7 @@ import { editsOf, Transactions } from '../../api/transactions';
 import { runOf } from '../../model/comments';
 import { parsePath } from '../../model/path';
 import { namesAdded } from '../../model/relative';
+import { BY_NAME } from '../../model/review';
 import { mayUndo } from '../../ui/access';
 import { Ago } from '../../ui/ago';
 import { Cards } from '../../ui/cards';
@@ -47,7 +48,7 @@ export class TransactionPage {
       .filter(({ target, before }) => target === SYSTEM && before === undefined)
       .flatMap(({ path, after }) => namesAdded(TARGETS, parsePath(path), after)),
   );
-  protected readonly backends = computed(() => (this.transaction.hasValue() ? this.transaction.value().targets.filter(target => target.status) : []));
+  protected readonly backends = computed(() => (this.transaction.hasValue() ? this.transaction.value().targets.filter(target => target.status).sort((a, b) => BY_NAME.compare(a.target, b.target)) : []));
 
   constructor() {
     inject(Events).on(
