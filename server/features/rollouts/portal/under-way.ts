@@ -31,7 +31,11 @@ const PACE = 5000;
               </span>
               <span class="soft small">{{ one.by }}, <tt-ago [time]="one.started" /></span>
             </div>
-            <p class="soft">{{ one.message || (one.waiting && !one.waiting.for.startsWith('rollout.') ? 'Waiting for ' + one.waiting.for : '') | message }}</p>
+            <p class="soft">
+              {{
+                one.message || (one.waiting && !one.waiting.for.startsWith('rollout.') ? 'Waiting for ' + one.waiting.for : '') | message
+              }}
+            </p>
           </li>
         }
       </ul>
