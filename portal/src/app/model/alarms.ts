@@ -12,6 +12,8 @@ type Severity = Alarm['severity'];
 /** The label by which alarms are grouped until somebody chooses another. */
 export const USUAL_LABEL = 'trimtab/model';
 const SESSION_TYPES = ['awaits-attach', 'session-not-ended', 'session-not-known'];
+/** The id of a workflow's run. The sentences of its alarm tell one story, so they stay together. */
+const RUN_ID = /^[0-9a-f]{20}$/;
 const CAUSES_MAX = 5;
 const CAUSE_LENGTH_MAX = 120;
 
@@ -39,11 +41,11 @@ export function placeOf({ resource }: Alarm): Path {
   return parsePath(resource.slice(resource.indexOf(':') + 1));
 }
 
-/** The qualifier `default` is the name of a target's only backend, which nobody has given it. Nor is the id of a rollout a name. */
+/** The qualifier `default` is the name of a target's only backend, which nobody has given it. Nor is the id of a run a name. */
 export function whatOf({ type, qualifier }: Alarm): string {
   return (
     label(withoutModule(type)) +
-    (qualifier && type !== 'not-recovered' && !/^(default|[0-9a-f]{20})$/.test(qualifier) ? `: ${qualifier}` : '')
+    (qualifier && type !== 'not-recovered' && qualifier !== 'default' && !RUN_ID.test(qualifier) ? `: ${qualifier}` : '')
   );
 }
 
@@ -70,7 +72,7 @@ export function worstFirst(list?: AlarmList | null): (Alarm | SimilarAlarms)[] {
 /** The worst of those in a few words each. What is beneath an alarm is left out. */
 export function causesOf(list: AlarmList, by: string): string {
   const names = worstFirst(list).map(one =>
-    'count' in one ? titleOf(one, by) : one.type === 'rollout-went-back' ? whatOf(one) : shortened(one.text.split(/: |\.(?: |$)/)[0]),
+    'count' in one ? titleOf(one, by) : shortened(one.text.split(RUN_ID.test(one.qualifier ?? '') ? /: |\.$/ : /: |\.(?: |$)/)[0]),
   );
   const more = (list.groups?.length ?? 0) + list.total - list.counts['closed'] - CAUSES_MAX;
   return [...names.slice(0, CAUSES_MAX), ...(more > 0 ? [`and ${more} more`] : [])].join(' · ');

@@ -3,7 +3,7 @@ const WORKFLOW_RUN = / \((\S+) ([0-9a-f]{20}) for ([^()]+)\)$/;
 
 /** A comment as a title, which has no identifier of a workflow's instance. */
 export function asTitle(comment = ''): string {
-  return comment.replace(WORKFLOW_RUN, '').replace(/ by rollout [0-9a-f]{20}\b/, ' by its rollout');
+  return comment.replace(WORKFLOW_RUN, '').replace(/ by (\w+) [0-9a-f]{20}\b/, ' by its $1');
 }
 
 /** The run of a workflow that has written a comment. */

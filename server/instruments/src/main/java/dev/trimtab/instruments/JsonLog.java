@@ -29,7 +29,7 @@ public final class JsonLog extends EcsEncoder {
             adapter address alarm byte bytes cause certificate cluster commit controller core count dependency differences edge
             failures file fingerprint first folder former from index instance issuer kept key-id kind leaves loop member model ms owner part path
             plugin port principal processor-percent processors reference release repository revision segment slice stage
-            system target targets term tls to transaction user version workflow""".split("\\s+"));
+            system target targets term tls to transaction user version workflow zone""".split("\\s+"));
 
     private static final Pattern OF_THE_PLATFORM =
             Pattern.compile("java\\.(.*Error|nio\\..*|net\\.(Bind|Connect|Socket).*|io\\.IOException)");

@@ -258,6 +258,7 @@ final class RefusalsTest {
         "POST,   /api/v1/workflow-instances/absent/skip,           404, 404",
         "POST,   /api/v1/workflow-instances/absent/cancel,         404, 404",
         "POST,   /api/v1/workflow-instances/absent/approval,       404, 404",
+        "GET,    /api/v1/targets/acme/losses,                      200, 404",
         "GET,    /api/v1/rollouts,                                 200, 200",
         "POST,   /api/v1/rollouts,                                 404, 404",
         "POST,   /api/v1/rollouts/changes,                         403, 404",
