@@ -124,7 +124,7 @@ it("edits one cell on a switch's own page, and only the ticked rows of many", as
 
 it('leaves an observed switch out, and says so before the edit', async test => {
   const path = '/system/targets/target[name=edge-3]/connection';
-  await system('update', [[path, { address: '127.0.0.1:1', tls: false, 'observe-only': true }]]);
+  await system('update', [[path, { address: '127.0.0.1', port: 1, tls: false, 'observe-only': true }]]);
   test.after(() => system('delete', [[path]]));
   const [page] = await fromStart();
 
