@@ -15,10 +15,13 @@ import { Icon } from '../../ui/icon';
 import { Outcome } from '../../ui/outcome';
 import { Pill } from '../../ui/pill';
 import { ProblemNote } from '../../ui/problem-note';
+import { refresh } from '../../ui/refresh';
 import { renewal } from '../../ui/renewal';
 import { ChangeTitle } from '../../ui/change-title';
 import { UndoCard } from './undo-card';
 import { MessagePipe } from '../../ui/message-pipe';
+
+const PACE = 5000;
 
 /** One committed change: what it changed, and what each backend says of it, as it happens. */
 @Component({
@@ -55,5 +58,7 @@ export class TransactionPage {
       event => event.name === 'answer' && String(event.data['transaction']) === this.index(),
       renewal(this.transaction),
     );
+    // People wait on this page, so it does not rely on one event.
+    refresh(() => this.backends().some(({ status }) => status === 'pending') && this.transaction.reload(), PACE);
   }
 }
