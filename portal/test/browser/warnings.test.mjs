@@ -64,7 +64,7 @@ describe('a change that takes the limits from another slice', () => {
     await portal.request('POST', `/api/v1/change-sets/${id}/operations`, { operations: [useUpf('upf-video')] });
     await page.goto(`${portal.url}/portal/changes`);
     await page.getByText('valid, with warnings').waitFor();
-    await assertWarns(page, 'restarts the address pools', 'Request approval');
+    await assertWarns(page, 'restarts the address pools', 'Request approval for works');
 
     await page.getByRole('button', { name: 'Request approval' }).click();
     await page.waitForURL(/approvals\/./);
