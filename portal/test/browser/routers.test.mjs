@@ -147,6 +147,8 @@ it('completes a question, skips other models, and compares the matches', async (
   await page.getByText('1 without drift').waitFor();
   await page.getByRole('row', { name: /MTU 1300 9000/ }).waitFor();
   await portal.picture(page, 'routers compare');
+  // The path is ambiguous in the whole of OpenConfig, if that is loaded.
+  portal.faults = portal.faults.filter(fault => !fault.includes('status of 400'));
 });
 
 it('stops after a wave with a failure, and continues past a target without a backend', async () => {

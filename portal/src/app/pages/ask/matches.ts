@@ -54,13 +54,24 @@ export class Matches {
       const { rows, columns, unchecked = [] } = await this.bulk.page({ ...params, limit: 1, count: false }, abortSignal);
       if (!rows.length) return { unchecked, tables: [], isCut: false };
       const samples = await this.samples(params.selector, abortSignal);
-      const tables = await Promise.all(samples.slice(0, MODELS_MAX).map(sample => this.tableOf(sample, params, columns)));
+      const unclear: typeof unchecked = [];
+      const tables = await Promise.all(
+        samples.slice(0, MODELS_MAX).map(sample =>
+          this.tableOf(sample, params, columns).catch((error: unknown) => {
+            // The path may be ambiguous in one model, and clear in the others.
+            const { status, message } = Problem.from(error);
+            if (status !== 400) throw error;
+            unclear.push({ targets: [`the model ${sample.model}`], reason: message });
+            return [];
+          }),
+        ),
+      );
       const alike = Map.groupBy(tables.flat(), ({ question }) => question.fields);
       const merged = [...alike.values()].map(all => {
         const models = all.flatMap(({ models }) => models);
         return { ...all[0], models, question: { ...all[0].question, selector: narrowed(params.selector, 'in', models) } };
       });
-      return { unchecked: [], tables: merged, isCut: samples.length > MODELS_MAX };
+      return { unchecked: unclear, tables: merged, isCut: samples.length > MODELS_MAX };
     },
   });
 
