@@ -132,6 +132,7 @@ it('leaves an observed switch out, and says so before the edit', async test => {
   await button(page, 'MTU').click();
 
   await page.getByText('Left out: edge-3. Trimtab only observes it.').waitFor();
+  await page.locator('#field-mtu').fill('2000');
   await button(page, 'Set it in 22 interfaces').waitFor();
   await look(portal, page, 'grid observed');
 });

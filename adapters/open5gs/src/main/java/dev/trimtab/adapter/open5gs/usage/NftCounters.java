@@ -57,7 +57,7 @@ final class NftCounters {
         hasCounted = true;
     }
 
-    /** Both hooks are on the phones' side of NAT. A phone has a whole /64 of IPv6. */
+    /** Both hooks are on the phones' side of NAT. A phone has a whole /64 of IPv6. Link-local multicast is the host's own. */
     private String direction(String chain, String hook, String side, String address, String id) {
         String names = interfaces.stream().map(one -> '"' + one + '"').collect(joining(", "));
         return """
@@ -66,6 +66,7 @@ final class NftCounters {
                 chain %1$s {
                   type filter hook %2$s
                   %3$s != { %5$s } return
+                  ip6 daddr ff02::/16 return
                   add @%1$s4 { ip %4$s } return
                   add @%1$s6 { ip6 %4$s & ffff:ffff:ffff:ffff:: } return
                   counter comment "%7$s"

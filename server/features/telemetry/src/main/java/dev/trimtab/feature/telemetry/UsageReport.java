@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 record UsageReport(Prometheus prometheus, Prometheus.@Nullable Server server, String core, Map<String, String> imsis) {
     private static final String NOT_MEASURED = "not-measured";
     private static final String SILENT =
-            "The usage exporter of this core does not answer Prometheus now. Its totals return when it does.";
+            "The usage exporter does not answer Prometheus now, or its --core has changed. Its totals return with it.";
 
     /** The exporter serves a day's final total for all of the next day, so a few samples a day find it. */
     private static final Duration STEP = Duration.ofHours(6);
