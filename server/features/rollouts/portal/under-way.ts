@@ -23,12 +23,7 @@ const PACE = 5000;
             <div class="row">
               <a [routerLink]="linkOf(one)">{{ subjectOf(one) }}</a>
               <tt-pill [tone]="words[one.status].tone">{{ words[one.status].text }}</tt-pill>
-              <span class="soft grow"
-                >{{ one.version ? one.target : one.kind }}
-                @if (one.wave) {
-                  <span>, wave {{ one.wave }} of {{ one.waveCount }}</span>
-                }
-              </span>
+              <span class="soft place">{{ one.version ? one.target : one.kind }}{{ one.wave ? ', wave ' + one.wave + ' of ' + one.waveCount : '' }}</span>
               <span class="soft small">{{ one.by }}, <tt-ago [time]="one.started" /></span>
             </div>
             <p class="soft">
@@ -41,7 +36,7 @@ const PACE = 5000;
       </ul>
     }
   `,
-  styles: 'h2 { margin: 26px 0 10px; } a { font-weight: 600; } li { overflow-wrap: anywhere; }',
+  styles: 'h2 { margin: 26px 0 10px; } a { font-weight: 600; } li { overflow-wrap: anywhere; } .place { flex: 1 1 auto; }',
 })
 export class RolloutsUnderWay {
   private readonly api = inject(Rollouts);
