@@ -23,7 +23,9 @@ const PACE = 5000;
             <div class="row">
               <a [routerLink]="linkOf(one)">{{ subjectOf(one) }}</a>
               <tt-pill [tone]="words[one.status].tone">{{ words[one.status].text }}</tt-pill>
-              <span class="soft place">{{ one.version ? one.target : one.kind }}{{ one.wave ? ', wave ' + one.wave + ' of ' + one.waveCount : '' }}</span>
+              <span class="soft place"
+                >{{ one.version ? one.target : one.kind }}{{ one.wave ? ', wave ' + one.wave + ' of ' + one.waveCount : '' }}</span
+              >
               <span class="soft small">{{ one.by }}, <tt-ago [time]="one.started" /></span>
             </div>
             <p class="soft">

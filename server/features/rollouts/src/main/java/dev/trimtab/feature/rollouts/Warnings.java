@@ -30,15 +30,10 @@ record Warnings(ReadService reads, Backends backends) {
             if (subject.isOneWave()) {
                 return;
             }
-            boolean hasTimers =
-                    order.places().keySet().stream().anyMatch(name -> backends.hasRollbackTimers(new TargetId(name)));
-            all.add("each wave locks its targets" + (hasTimers ? ", here and at NETCONF devices," : "") + " for up to "
-                    + within.toSeconds()
+            all.add("each wave locks its targets, here and at NETCONF devices, for up to " + within.toSeconds()
                     + " s. If the rollout is paused or no server leads for that long, the wave is undone");
-            if (hasTimers) {
-                all.add(
-                        "at a restart or a failover, devices with a timer undo an unconfirmed wave at once, and get it again while time is left");
-            }
+            all.add(
+                    "at a restart or a failover, devices with a timer undo an unconfirmed wave at once, and get it again while time is left");
         });
         return all;
     }
