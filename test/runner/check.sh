@@ -173,6 +173,13 @@ expect 2 'exclude each other' ./trimtab test --quick --all
 expect 2 'takes the hash' ./trimtab test --all --turn soon
 expect 0 cluster-10 ./trimtab test --help
 
+# A program that a test of CI needs is installed for it. Otherwise the test passes only where somebody has installed that by hand.
+needed=$(cd "$home" && find . \( -name target -o -name node_modules \) -prune -o -name '*Test.java' -exec grep -L '"thorough"' {} + |
+    xargs cat | tr -d '\n' | grep -oE '@Needs\( *(value = )?(\{[^}]*\}|"[^"]*")' | grep -oE '"[^"]*"' | tr -d '"' | sort -u)
+for program in $needed; do
+    grep -qE "^programs=.*[( ]${program}[ )]" test/runner/checks.sh || fail "a test needs $program, which test/runner/checks.sh does not install"
+done
+
 # The real linters find what they are there for.
 for line in 'declare -A a' 'realpath -m a' 'sed -n -u p' 'mv -fT a b' '[[ a = @(a|b) ]]'; do # Linux only
     echo "$line" >script
