@@ -265,7 +265,7 @@ components:
         comment: {type: string, description: Why; may be empty.}
         undone-by: {type: integer, format: int64, description: The transaction that undid this one after a backend had refused it.}
         targets: {type: array, items: {$ref: '#/components/schemas/TransactionTarget'}}
-        taken-back-by: {type: integer, format: int64, description: 'The transaction that undid all of this one, for any reason, if it is among the newest 50 of its target. Only where one transaction is read.'}
+        taken-back-by: {type: integer, format: int64, description: 'The transaction that undid this one, for any reason, at each target that the caller sees. An automatic undo keeps newer values. It is found among the newest 50 of a target. Only where one transaction is read.'}
     TransactionTarget:
       type: object
       required: [target, model, version, revision]

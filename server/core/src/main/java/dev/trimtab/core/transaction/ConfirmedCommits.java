@@ -558,7 +558,7 @@ public final class ConfirmedCommits {
         transactions.awaitLog();
         try {
             Rollback rollback = Rollback.of(transaction, targets);
-            rollback.requireNoConflict(_ -> false);
+            rollback.requireNoConflict(store, _ -> false);
             String comment = "transaction " + transaction.index() + " " + why;
             Command command = rollback.command(RollbackCommand.automatic(source, by, transaction.index(), comment));
             CommitResult result = transactions.commitUndo(

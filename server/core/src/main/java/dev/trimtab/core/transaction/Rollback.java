@@ -103,16 +103,6 @@ final class Rollback {
         }
     }
 
-    /** Refuses a second undo. The advice to undo what came later would bring the change back. */
-    void requireNotUndone(ConfigStore store) {
-        OptionalLong undo = conflicts.isEmpty() ? OptionalLong.empty() : ReverseHistory.undoOf(store, transaction);
-        if (undo.isPresent()) {
-            throw new Failure.FailedPrecondition("transaction " + transaction.index()
-                            + " was undone already, by transaction " + undo.getAsLong())
-                    .asException();
-        }
-    }
-
     /** A target that the undo removes takes its configuration with it. What later transactions have put there becomes a conflict. */
     void protectRemovedTargets() {
         Set<Path> deleted = operations.stream()
@@ -198,7 +188,7 @@ final class Rollback {
      * @param named the places that may be named; the others are in the way all the same
      * @throws FailureException with {@code FailedPrecondition} and every place
      */
-    void requireNoConflict(Predicate<Place> named) {
+    void requireNoConflict(ConfigStore store, Predicate<Place> named) {
         if (!erased.isEmpty()) {
             List<Place> places = erased.stream().filter(named).toList();
             throw new Failure.FailedPrecondition(
@@ -213,6 +203,14 @@ final class Rollback {
             return;
         }
         List<Place> places = conflicts.stream().filter(named).toList();
+        OptionalLong undo = ReverseHistory.undoOf(store, transaction);
+        if (undo.isPresent()) { // the advice to undo what came later would bring the change back
+            throw new Failure.FailedPrecondition(
+                            "transaction " + transaction.index() + " was undone already, by transaction "
+                                    + undo.getAsLong(),
+                            places)
+                    .asException();
+        }
         String what = switch (places.size()) {
             case 0 -> "something has";
             case 1 -> text(places.getFirst()) + " has";

@@ -157,8 +157,7 @@ public final class RollbackService {
             audit.failed(command, AuditEvent.Action.ROLLBACK, denied, rights.isHidden(command));
             throw denied.asException();
         }
-        rollback.requireNotUndone(store);
-        rollback.requireNoConflict(place -> rights.authorizer()
+        rollback.requireNoConflict(store, place -> rights.authorizer()
                         .decide(principal, Action.READ, place.target())
                         .access(place.path())
                 != Access.NONE);

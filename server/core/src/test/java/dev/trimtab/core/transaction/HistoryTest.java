@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.PathRule;
 import dev.trimtab.core.authz.PolicyDecision;
@@ -129,8 +130,9 @@ class HistoryTest {
         server.commit(update(OTHER, "/item[name=pen]/price", "10")); // 9
         rollbacks.rollBack(ADMIN, 9, "", false); // 10
 
-        assertThat(catchThrowableOfType(FailureException.class, () -> rollbacks.rollBack(ADMIN, 9, "", false)))
-                .hasMessage("transaction 9 was undone already, by transaction 10");
+        var second = catchThrowableOfType(FailureException.class, () -> rollbacks.rollBack(ADMIN, 9, "", false));
+        assertThat(second).hasMessage("transaction 9 was undone already, by transaction 10");
+        assertThat(((Failure.FailedPrecondition) second.failure()).conflicts()).hasSize(1);
         assertThat(history.undoOf(history.require(ADMIN, 9))).hasValue(10);
         assertThat(history.page(ADMIN, HistoryFilter.ALL, Long.MAX_VALUE, 1)
                         .entries()

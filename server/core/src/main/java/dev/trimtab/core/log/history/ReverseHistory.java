@@ -94,7 +94,7 @@ public final class ReverseHistory extends AbstractIterator<Transaction> {
         return List.copyOf(downwards);
     }
 
-    /** The transaction that has undone all of another, unless it is undone too. Only the newest ones of a target are searched. */
+    /** The transaction that has undone another at each of its targets, unless it is undone too. Only the newest ones of a target are searched. */
     public static OptionalLong undoOf(ConfigStore store, Transaction transaction) {
         Map<TargetId, TargetChange> changes =
                 Maps.filterValues(transaction.targets(), change -> !change.isOnlyRendered());
