@@ -1,5 +1,6 @@
 package dev.trimtab.connections;
 
+import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -14,6 +15,7 @@ public final class CredentialFile {
 
     private final String name;
     private final byte[] bytes;
+    private volatile @Nullable String text;
 
     /** @param name what messages call it */
     public CredentialFile(String name, byte[] bytes) {
@@ -43,12 +45,21 @@ public final class CredentialFile {
 
     /** The content as UTF-8, without a byte order mark and without white space at its ends. */
     public String text() {
+        String known = text;
+        if (known == null) {
+            known = decode();
+            text = known;
+        }
+        return known;
+    }
+
+    private String decode() {
         try {
-            String text = StandardCharsets.UTF_8
+            String all = StandardCharsets.UTF_8
                     .newDecoder()
                     .decode(ByteBuffer.wrap(bytes))
                     .toString();
-            return (text.startsWith("\uFEFF") ? text.substring(1) : text).strip();
+            return (all.startsWith("\uFEFF") ? all.substring(1) : all).strip();
         } catch (CharacterCodingException _) {
             throw problem("is not UTF-8");
         }

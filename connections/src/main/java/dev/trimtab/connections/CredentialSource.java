@@ -15,6 +15,11 @@ public interface CredentialSource {
      */
     Credentials named(String name);
 
+    /** As {@link #named}, for calls that follow each other closely. The files of a folder may be half a second old. */
+    default Credentials recent(String name) {
+        return named(name);
+    }
+
     /**
      * The folder of credentials, for code that reads the files itself.
      *

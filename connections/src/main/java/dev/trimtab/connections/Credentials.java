@@ -1,5 +1,6 @@
 package dev.trimtab.connections;
 
+import java.util.concurrent.ConcurrentHashMap;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,6 +45,12 @@ public record Credentials(String name, Function<String, Optional<CredentialFile>
                 name,
                 file -> Optional.ofNullable(files.get(file))
                         .map(text -> new CredentialFile(describe(name, file), text.getBytes(StandardCharsets.UTF_8))));
+    }
+
+    /** The same, with each file read only once. */
+    public Credentials memoized() {
+        Map<String, Optional<CredentialFile>> read = new ConcurrentHashMap<>();
+        return new Credentials(name, file -> read.computeIfAbsent(file, files));
     }
 
     /** Whether {@link #folder} finds one. */

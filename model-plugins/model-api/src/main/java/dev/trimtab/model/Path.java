@@ -1,7 +1,5 @@
 package dev.trimtab.model;
 
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -20,7 +18,7 @@ public record Path(List<PathElement> elements) {
     }
 
     public static Path of(PathElement... elements) {
-        return new Path(Arrays.asList(elements));
+        return new Path(List.of(elements));
     }
 
     /**
@@ -33,10 +31,9 @@ public record Path(List<PathElement> elements) {
     }
 
     public Path child(PathElement element) {
-        var longer = new ArrayList<PathElement>(elements.size() + 1);
-        longer.addAll(elements);
-        longer.add(element);
-        return new Path(longer);
+        PathElement[] longer = first(elements.size() + 1);
+        longer[elements.size()] = element;
+        return of(longer);
     }
 
     public Path child(String name) {
@@ -45,15 +42,25 @@ public record Path(List<PathElement> elements) {
 
     /** This path followed by {@code relative}; gNMI's prefix and path. */
     public Path append(Path relative) {
-        var longer = new ArrayList<PathElement>(elements.size() + relative.elements.size());
-        longer.addAll(elements);
-        longer.addAll(relative.elements);
-        return new Path(longer);
+        PathElement[] longer = first(elements.size() + relative.elements.size());
+        for (int i = 0; i < relative.elements.size(); i++) {
+            longer[elements.size() + i] = relative.elements.get(i);
+        }
+        return of(longer);
+    }
+
+    /** An array of this length that begins with the elements. Paths are made so often that the copies of a list count. */
+    private PathElement[] first(int length) {
+        var array = new PathElement[length];
+        for (int i = 0; i < Math.min(length, elements.size()); i++) {
+            array[i] = elements.get(i);
+        }
+        return array;
     }
 
     /** The path one level up; the root's parent is the root. */
     public Path parent() {
-        return isRoot() ? this : new Path(elements.subList(0, elements.size() - 1));
+        return isRoot() ? this : of(first(elements.size() - 1));
     }
 
     public boolean isRoot() {
@@ -61,7 +68,12 @@ public record Path(List<PathElement> elements) {
     }
 
     public boolean hasWildcard() {
-        return elements.stream().anyMatch(PathElement::hasWildcard);
+        for (PathElement element : elements) {
+            if (element.hasWildcard()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Whether {@code other} is this path or lies below it; wildcards stand for themselves here. */

@@ -20,7 +20,7 @@ public record PathElement(String name, Map<String, String> keys) {
         if (name.isEmpty()) {
             throw new IllegalArgumentException("a path element has no name");
         }
-        keys = keys.isEmpty() ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(keys));
+        keys = keys.size() <= 1 ? Map.copyOf(keys) : Collections.unmodifiableMap(new TreeMap<>(keys));
     }
 
     public PathElement(String name) {

@@ -1,5 +1,9 @@
 package dev.trimtab.access.credentials;
 
+import java.time.Duration;
+import dev.trimtab.model.Revision;
+import com.google.common.cache.CacheBuilder;
+import com.google.common.cache.Cache;
 import dev.trimtab.connections.CredentialFile;
 import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.connections.Credentials;
@@ -20,8 +24,15 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /** The credentials of a server: its folders, and those in the store. A folder wins, and the files of the two are never mixed. Thread-safe. */
 public final class ServerCredentials implements CredentialSource {
+    private static final Duration RECENT = Duration.ofMillis(500);
+
     private final Path folders;
     private final Targets targets;
+    private final Cache<Version, Credentials> recent =
+            CacheBuilder.newBuilder().expireAfterWrite(RECENT).build();
+
+    /** @param system the revision of that target, so that a change of stored credentials counts at once */
+    private record Version(String name, Revision system) {}
 
     /** Reads nothing yet; {@code folders} has a folder for each name. */
     public ServerCredentials(Path folders, Targets targets) {
@@ -33,6 +44,18 @@ public final class ServerCredentials implements CredentialSource {
     @Override
     public Credentials named(String name) {
         return named(name, targets.require(TargetId.SYSTEM));
+    }
+
+    @Override
+    public Credentials recent(String name) {
+        TargetView system = targets.require(TargetId.SYSTEM);
+        var version = new Version(name, system.snapshot().revision());
+        Credentials known = recent.getIfPresent(version);
+        if (known == null) {
+            known = named(name, system).memoized();
+            recent.put(version, known);
+        }
+        return known;
     }
 
     /** As they are in this configuration of {@code system}, which need not be committed. */

@@ -24,7 +24,11 @@ public final class FittingReader {
      *     Malformed} for a text that is no JSON and a scalar where only JSON fits
      */
     public static Decoded read(LoadedModel model, Path path, Value value) {
-        Instance at = PathResolver.resolve(model, path);
+        return read(PathResolver.resolve(model, path), value);
+    }
+
+    /** The same at a place that is already resolved. */
+    public static Decoded read(Instance at, Value value) {
         return value instanceof Value.Json(byte[] json, boolean _)
                 ? JsonReader.readFitting(at, json)
                 : ValueReader.scalar(at, value);

@@ -31,7 +31,6 @@ import org.opendaylight.yangtools.yang.data.api.schema.UnkeyedListNode;
  */
 public final class JsonWriter {
     private static final JsonFactory JSON = new JsonFactory();
-    private static final int INITIAL_BYTES = 256;
 
     private JsonWriter() {}
 
@@ -143,7 +142,7 @@ public final class JsonWriter {
 
     private static byte[] bytes(
             SchemaNode schema, WalkPlace at, NormalizedNode node, Options options, Visibility visible) {
-        var bytes = new ByteArrayOutputStream(INITIAL_BYTES);
+        var bytes = new ByteArrayOutputStream();
         try (JsonGenerator out = JSON.createGenerator(bytes)) {
             write(schema, at, node, out, options, visible);
         } catch (IOException e) {

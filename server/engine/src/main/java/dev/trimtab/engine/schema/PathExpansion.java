@@ -11,7 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier.NodeIdentifierWithPredicates;
@@ -138,7 +137,7 @@ public final class PathExpansion {
         Map<String, Object> wanted =
                 pattern.anyDepth(index) ? Map.of() : PathResolver.keyValues(list.schema(), element, pattern.original());
         if (wanted.size() == list.schema().keys().size()) {
-            Object[] inOrder = list.schema().keys().stream().map(wanted::get).toArray();
+            Object[] inOrder = PathResolver.inOrder(list.schema(), wanted);
             MapEntryNode entry = map.childByArg(PathResolver.entryId(list.schema(), inOrder));
             if (entry == null && list.schema().hasCanonicalForms()) {
                 Object[] canonical = list.schema().keyNodes().stream()
@@ -187,7 +186,7 @@ public final class PathExpansion {
         for (ChoiceStep choice : child.choices()) {
             id = id.node(choice.id());
         }
-        return new Instance(parent.path().child(PathResolver.pathName(child)), child, id.node(child.id()));
+        return new Instance(parent.path().child(PathResolver.element(child)), child, id.node(child.id()));
     }
 
     private static Instance entry(Instance list, NodeIdentifierWithPredicates entry) {
@@ -197,10 +196,6 @@ public final class PathExpansion {
 
     /** The path element of a list entry. */
     public static PathElement element(SchemaNode list, NodeIdentifierWithPredicates entry) {
-        Map<String, String> keys = new TreeMap<>();
-        for (SchemaNode key : list.keyNodes()) {
-            keys.put(key.name(), key.type().canonical(requireNonNull(entry.getValue(key.qname()))));
-        }
-        return new PathElement(PathResolver.pathName(list), keys);
+        return PathResolver.element(list, key -> key.type().canonical(requireNonNull(entry.getValue(key.qname()))));
     }
 }

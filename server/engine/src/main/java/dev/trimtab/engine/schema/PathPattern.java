@@ -17,6 +17,9 @@ record PathPattern(Path original, List<PathElement> elements) {
     private static final PathElement ANY = new PathElement(PathElement.ANY);
 
     static PathPattern of(Path path) {
+        if (!path.hasWildcard()) {
+            return new PathPattern(path, path.elements());
+        }
         List<PathElement> elements = new ArrayList<>();
         for (PathElement element : path.elements()) {
             boolean repeated = isAnyDepth(element) && !elements.isEmpty() && isAnyDepth(elements.getLast());
@@ -87,7 +90,7 @@ record PathPattern(Path original, List<PathElement> elements) {
 
     /** Whether several {@code ...} can lead to one node in more ways than anybody can walk: it is then to be visited once. */
     boolean leadsManyWays() {
-        return elements.stream().filter(PathPattern::isAnyDepth).count() > 1;
+        return original.hasWildcard() && elements.stream().filter(PathPattern::isAnyDepth).count() > 1;
     }
 
     /** Whether the pattern matches some node that is {@code wanted}. */

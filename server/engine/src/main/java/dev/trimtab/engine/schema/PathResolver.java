@@ -1,5 +1,8 @@
 package dev.trimtab.engine.schema;
 
+import java.util.function.Function;
+import java.util.HashMap;
+import java.util.Arrays;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.schema.SchemaNode.Kind;
@@ -80,7 +83,7 @@ public final class PathResolver {
     private static Instance resolve(SchemaNode root, Path path, KeyReader reader) {
         SchemaNode node = root;
         int length = path.elements().size();
-        List<PathElement> canonical = new ArrayList<>(length);
+        var canonical = new PathElement[length];
         List<PathArgument> id = new ArrayList<>(2 * length);
         for (int i = 0; i < length; i++) {
             PathElement element = path.elements().get(i);
@@ -88,10 +91,9 @@ public final class PathResolver {
                 throw malformed(path, "a wildcard is not allowed here");
             }
             node = child(node, element, path);
-            Map<String, String> keys = step(node, element, i == length - 1, path, id, reader);
-            canonical.add(new PathElement(pathName(node), keys));
+            canonical[i] = step(node, element, i == length - 1, path, id, reader);
         }
-        return new Instance(new Path(canonical), node, YangInstanceIdentifier.of(id));
+        return new Instance(Path.of(canonical), node, YangInstanceIdentifier.of(id));
     }
 
     /**
@@ -133,32 +135,48 @@ public final class PathResolver {
         return unknown(path, name, parent);
     }
 
-    /** Adds the arguments of one element to {@code id} and gives its keys in canonical form. */
-    private static Map<String, String> step(
+    /** Adds the arguments of one element to {@code id} and gives its canonical form. */
+    private static PathElement step(
             SchemaNode node, PathElement element, boolean last, Path path, List<PathArgument> id, KeyReader reader) {
-        node.choices().forEach(choice -> id.add(choice.id()));
+        for (ChoiceStep choice : node.choices()) {
+            id.add(choice.id());
+        }
         id.add(node.id());
         if (element.keys().isEmpty()) {
             if (node.kind() == Kind.LIST && !last) {
                 throw malformed(path, "list '" + node.name() + "' needs its keys " + node.keys());
             }
-            return Map.of();
+            return element(node);
         }
-        Map<String, String> canonical = new TreeMap<>();
-        id.add(entry(node, keyValues(node, element, path, reader), path, canonical));
-        return canonical;
-    }
-
-    private static NodeIdentifierWithPredicates entry(
-            SchemaNode node, Map<String, Object> values, Path path, Map<String, String> canonical) {
+        Map<String, Object> values = keyValues(node, element, path, reader);
         if (values.size() != node.keys().size()) {
             throw malformed(path, "list '" + node.name() + "' needs all its keys " + node.keys());
         }
-        Object[] inOrder = node.keys().stream().map(values::get).toArray();
-        for (SchemaNode key : node.keyNodes()) {
-            canonical.put(key.name(), WrongKey.text(key, values.getOrDefault(key.name(), "")));
+        id.add(entryId(node, inOrder(node, values)));
+        return element(node, key -> WrongKey.text(key, values.getOrDefault(key.name(), "")));
+    }
+
+    /** The values of all keys, in the order of the list's keys. */
+    static Object[] inOrder(SchemaNode list, Map<String, Object> values) {
+        var inOrder = new Object[list.keys().size()];
+        Arrays.setAll(inOrder, i -> values.get(list.keys().get(i)));
+        return inOrder;
+    }
+
+    /** The path element of a node without keys. */
+    static PathElement element(SchemaNode node) {
+        return node.path().elements().getLast();
+    }
+
+    /** The path element of a list entry, from the text of each key. */
+    static PathElement element(SchemaNode list, Function<SchemaNode, String> text) {
+        if (list.keyNodes().size() == 1) {
+            SchemaNode key = list.keyNodes().getFirst();
+            return new PathElement(pathName(list), Map.of(key.name(), text.apply(key)));
         }
-        return entryId(node, inOrder);
+        Map<String, String> keys = new HashMap<>();
+        list.keyNodes().forEach(key -> keys.put(key.name(), text.apply(key)));
+        return new PathElement(pathName(list), keys);
     }
 
     /** The name of a list entry among yangtools' path arguments, its values in the order of the list's keys. */
@@ -178,8 +196,18 @@ public final class PathResolver {
     }
 
     private static Map<String, Object> keyValues(SchemaNode node, PathElement element, Path path, KeyReader reader) {
-        if (!element.keys().isEmpty() && node.kind() != Kind.LIST) {
+        if (element.keys().isEmpty()) {
+            return Map.of();
+        }
+        if (node.kind() != Kind.LIST) {
             throw malformed(path, "'" + node.name() + "' is no list and has no keys");
+        }
+        if (node.keyNodes().size() == 1 && element.keys().size() == 1) { // the usual case
+            SchemaNode key = node.keyNodes().getFirst();
+            String text = element.keys().get(key.name());
+            if (text != null && !reader.isWildcard(text)) {
+                return Map.of(key.name(), reader.read(key, text, path));
+            }
         }
         Map<String, Object> values = new TreeMap<>();
         element.keys().forEach((name, text) -> {
@@ -209,7 +237,7 @@ public final class PathResolver {
 
     /** The node's name in a path: plain unless ambiguous. */
     public static String pathName(SchemaNode node) {
-        return node.path().elements().getLast().name();
+        return element(node).name();
     }
 
     /**

@@ -2,6 +2,7 @@ package dev.trimtab.engine.schema;
 
 import static java.util.Objects.requireNonNull;
 
+import java.util.function.Supplier;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -70,15 +71,21 @@ public final class TreeDraft {
     }
 
     /** Makes sure that a list entry or a presence container is there. */
-    public void create(YangInstanceIdentifier id, DataContainerNode withoutContent) {
+    public void create(YangInstanceIdentifier id, Supplier<DataContainerNode> empty) {
         forgetPlaces(id);
-        touched.addPlace(id);
+        Touched place = touched.addPlace(id);
+        if (place.isCreated) {
+            return;
+        }
+        place.isCreated = true;
+        DataContainerNode withoutContent = empty.get();
         withoutContent.body().forEach(key -> touched.add(id.node(key.name())));
         modification.merge(id, withoutContent);
     }
 
     public void delete(YangInstanceIdentifier id) {
         touched.add(id);
+        touched.addPlace(id.isEmpty() ? id : id.coerceParent()).isCreated = false; // it may be a key
         modification.delete(id);
         if (id.getLastPathArgument() instanceof NodeWithValue) {
             shortened.add(id.coerceParent());
@@ -145,10 +152,13 @@ public final class TreeDraft {
     private static final class Touched {
         private final Map<PathArgument, Touched> below = new HashMap<>();
         private boolean asAWhole;
+        /** Whether an entry or a container is known to be there. */
+        private boolean isCreated;
 
         void add(YangInstanceIdentifier id) {
             Touched at = addPlace(id);
             at.asAWhole = true;
+            at.isCreated = false;
             at.below.clear();
         }
 

@@ -223,7 +223,7 @@ public final class TreeEdits {
         createParents(m, model, at);
         m.create(
                 at.id(),
-                at.id().getLastPathArgument() instanceof NodeIdentifierWithPredicates entry
+                () -> at.id().getLastPathArgument() instanceof NodeIdentifierWithPredicates entry
                         ? emptyEntry(entry)
                         : emptyContainer(at.schema().id()));
     }
@@ -247,13 +247,13 @@ public final class TreeEdits {
             boolean last = i == steps.size() - 1;
             if (step instanceof NodeIdentifierWithPredicates entry) {
                 if (!last) {
-                    m.create(id, emptyEntry(entry));
+                    m.create(id, () -> emptyEntry(entry));
                 }
             } else if (child != null) {
                 node = child;
                 TreeMerge.deleteOtherCases(m, id.coerceParent(), child);
                 if (!last && child.presence()) {
-                    m.create(id, emptyContainer(child.id()));
+                    m.create(id, () -> emptyContainer(child.id()));
                 }
             }
         }

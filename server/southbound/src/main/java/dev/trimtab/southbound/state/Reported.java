@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.state;
 
+import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.runtime.Shares;
@@ -166,15 +167,22 @@ final class Reported implements ReportListener {
 
     private void put(TreeDraft now, Reading reading) {
         try {
-            Decoded decoded = FittingReader.read(model, reading.path(), reading.value());
+            Instance at = PathResolver.resolve(model, reading.path());
+            boolean isConfigLeaf = at.schema().config() && Nodes.isValue(at.schema());
+            if (isConfigLeaf && configuration == null) {
+                return;
+            }
+            Decoded decoded = FittingReader.read(at, reading.value());
             if (decoded.node() != null) {
-                Instance at = PathResolver.resolve(model, reading.path());
                 if (isStateLeaf(at)) {
                     putLeaf(now, at, decoded.node());
                     return;
                 }
                 if (configuration != null) {
                     configuration.updated(at, decoded.node());
+                }
+                if (isConfigLeaf) {
+                    return;
                 }
                 Set<Path> keyless = new LinkedHashSet<>();
                 Leaves.walk(at, decoded.node(), STATE, Visibility.ALL, Existence.STORED, (path, schema, value) -> {
@@ -208,10 +216,11 @@ final class Reported implements ReportListener {
     /** The topmost list without keys that a leaf is in. No path leads to its entries, so it is one value. */
     private static @Nullable Path keylessAbove(Path path, SchemaNode leaf) {
         Path topmost = null;
-        Path above = path;
-        for (SchemaNode node = leaf; node != null && !above.isRoot(); node = node.parent()) {
-            topmost = node.kind() == SchemaNode.Kind.LIST && node.keys().isEmpty() ? above : topmost;
-            above = above.parent();
+        int length = path.elements().size();
+        for (SchemaNode node = leaf; node != null && length > 0; node = node.parent(), length--) {
+            if (node.kind() == SchemaNode.Kind.LIST && node.keys().isEmpty()) {
+                topmost = new Path(path.elements().subList(0, length));
+            }
         }
         return topmost;
     }

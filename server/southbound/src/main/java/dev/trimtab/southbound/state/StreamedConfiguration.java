@@ -62,7 +62,9 @@ final class StreamedConfiguration {
     }
 
     synchronized void updated(Instance at, NormalizedNode node) {
-        if (at.schema().config()) {
+        if (at.schema().config() && at.schema().kind() == SchemaNode.Kind.LEAF) { // most are, and need no walk
+            updated(at.path(), JsonWriter.text(at.schema(), node));
+        } else if (at.schema().config()) {
             Leaves.texts(at, node, CONFIG, Visibility.ALL, this::updated);
         }
     }

@@ -1,5 +1,7 @@
 package dev.trimtab.core.target.catalog;
 
+import com.google.common.cache.CacheBuilder;
+import com.google.common.cache.Cache;
 import com.google.common.collect.Sets;
 import dev.trimtab.core.authz.RulePattern;
 import dev.trimtab.core.log.BackendId;
@@ -43,6 +45,10 @@ public final class TargetCatalog {
 
     private static final Set<Path> MODEL = Set.of(Path.parse("/model"), Path.parse("/version"));
 
+    /** The settings of each entry, by its identity. Each check of a transaction asks for the same ones. */
+    private static final Cache<NormalizedNode, Optional<TargetSettings>> PARSED =
+            CacheBuilder.newBuilder().weakKeys().build();
+
     private final CatalogList list;
     private final Instance entries;
     private final QName nameLeaf;
@@ -61,12 +67,8 @@ public final class TargetCatalog {
 
     /** A target's quota in a configuration of {@code system}; empty where it has none. */
     public OptionalLong quotaBytes(TargetId target, @Nullable NormalizedNode root) {
-        return NormalizedNodes.findNode(root, entries.id().getPathArguments())
-                .flatMap(all -> NormalizedNodes.findNode(
-                        all,
-                        List.of(
-                                NodeIdentifierWithPredicates.of(entries.schema().qname(), nameLeaf, target.value()),
-                                quotaLeaf)))
+        return entryNode(target, root)
+                .flatMap(entry -> NormalizedNodes.getDirectChild(entry, quotaLeaf))
                 .map(leaf -> OptionalLong.of(((Number) leaf.body()).longValue() << 20))
                 .orElse(OptionalLong.empty());
     }
@@ -119,9 +121,18 @@ public final class TargetCatalog {
 
     /** One target's settings; empty where it has no entry, or, in a draft, one that does not name its model yet. */
     public Optional<TargetSettings> find(TargetId target, @Nullable NormalizedNode root) {
-        return list.find(keys(target), root)
-                .filter(leaves -> leaves.keySet().containsAll(MODEL))
-                .map(leaves -> settings(target, leaves));
+        return entryNode(target, root).flatMap(entry -> PARSED.asMap()
+                .computeIfAbsent(entry, _ -> list.find(keys(target), root)
+                        .filter(leaves -> leaves.keySet().containsAll(MODEL))
+                        .map(leaves -> settings(target, leaves))));
+    }
+
+    private Optional<NormalizedNode> entryNode(TargetId target, @Nullable NormalizedNode root) {
+        return NormalizedNodes.findNode(
+                root,
+                entries.id()
+                        .node(NodeIdentifierWithPredicates.of(entries.schema().qname(), nameLeaf, target.value()))
+                        .getPathArguments());
     }
 
     private static TargetSettings settings(TargetId target, Map<Path, List<String>> leaves) {

@@ -156,6 +156,8 @@ record DevicePaths(TargetId target, DeviceProfile profile, Supplier<Optional<Loa
     }
 
     private static dev.trimtab.proto.gnmi.Path plain(dev.trimtab.proto.gnmi.Path path) {
-        return path.toBuilder().clearOrigin().clearTarget().build();
+        return path.getOrigin().isEmpty() && path.getTarget().isEmpty()
+                ? path
+                : path.toBuilder().clearOrigin().clearTarget().build();
     }
 }

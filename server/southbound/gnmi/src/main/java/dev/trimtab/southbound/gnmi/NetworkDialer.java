@@ -1,5 +1,7 @@
 package dev.trimtab.southbound.gnmi;
 
+import java.util.stream.Stream;
+import dev.trimtab.connections.CredentialFile;
 import com.google.common.net.HostAndPort;
 import dev.trimtab.connections.CertificatePins;
 import dev.trimtab.connections.CredentialSource;
@@ -42,6 +44,10 @@ final class NetworkDialer implements Dialer {
 
     /** For a device that closes idle connections. Pings do not count there; calls do. */
     private static final Duration QUICK_HEARTBEAT = Duration.ofSeconds(2);
+
+    private static final Metadata.Key<String> USERNAME = Metadata.Key.of("username", Metadata.ASCII_STRING_MARSHALLER);
+    private static final Metadata.Key<String> PASSWORD = Metadata.Key.of("password", Metadata.ASCII_STRING_MARSHALLER);
+    private static final Metadata.Key<String> AUTHORIZATION = Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
 
     private final ConnectionSettings settings;
     private final TlsContexts contexts;
@@ -121,7 +127,7 @@ final class NetworkDialer implements Dialer {
         }
         try {
             String name = settings.security().credentials();
-            Credentials credentials = name == null ? Credentials.of("", Map.of()) : source.named(name);
+            Credentials credentials = name == null ? Credentials.of("", Map.of()) : source.named(name).memoized();
             String place = CertificatePins.place(address, settings.port(), settings.proxy());
             TlsContexts.Made tls = contexts.of(credentials, place);
             if (name != null) {
@@ -159,11 +165,11 @@ final class NetworkDialer implements Dialer {
         }
         var login = new Metadata();
         if (!username.isEmpty()) {
-            login.put(Metadata.Key.of("username", Metadata.ASCII_STRING_MARSHALLER), username);
-            login.put(Metadata.Key.of("password", Metadata.ASCII_STRING_MARSHALLER), password);
+            login.put(USERNAME, username);
+            login.put(PASSWORD, password);
         }
         if (!token.isEmpty()) {
-            login.put(Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER), "Bearer " + token);
+            login.put(AUTHORIZATION, "Bearer " + token);
         }
         if (!login.keys().isEmpty() && trusted.isEmpty()) {
             throw credentials.problem("a password or a token needs a ca.crt beside it, or a pin for this address:"
@@ -204,6 +210,9 @@ final class NetworkDialer implements Dialer {
         private final TlsContexts.Trusted trusted;
         private final Runnable giveUp;
 
+        /** The files that last gave this trust. Parsing the pins of a whole fleet costs more than a call. */
+        private volatile List<Optional<String>> checked = List.of();
+
         Login(String name, String address, String place, TlsContexts.Trusted trusted, Runnable giveUp) {
             this.name = name;
             this.address = address;
@@ -220,8 +229,13 @@ final class NetworkDialer implements Dialer {
         @Override
         public void applyRequestMetadata(RequestInfo request, Executor executor, MetadataApplier applier) {
             try {
-                Credentials now = source.named(name);
-                if (TlsContexts.Trusted.by(now, place).equals(trusted)) {
+                Credentials now = source.recent(name);
+                boolean isTrusted = isTrustedBy(now);
+                if (!isTrusted) { // the channel may be newer than those
+                    now = source.named(name).memoized();
+                    isTrusted = isTrustedBy(now);
+                }
+                if (isTrusted) {
                     applier.apply(login(now, address, trusted));
                 } else {
                     applier.fail(Status.UNAVAILABLE.withDescription(Dialer.NEW_AUTHORITY));
@@ -230,6 +244,16 @@ final class NetworkDialer implements Dialer {
             } catch (CredentialsException e) {
                 applier.fail(Status.UNAUTHENTICATED.withDescription(e.getMessage()));
             }
+        }
+
+        private boolean isTrustedBy(Credentials credentials) {
+            List<Optional<String>> texts = Stream.of("ca.crt", CertificatePins.FILE)
+                    .map(file -> credentials.files().apply(file).map(CredentialFile::text))
+                    .toList();
+            boolean isTrusted = texts.equals(checked)
+                    || TlsContexts.Trusted.by(credentials, place).equals(trusted);
+            checked = isTrusted ? texts : List.of();
+            return isTrusted;
         }
     }
 }

@@ -20,7 +20,7 @@ final class SourceRunner implements Controller {
     /** A check that is slow once, as the first one is, delays no other. */
     private static final Duration BURST = Duration.ofSeconds(10);
 
-    private static final Duration PAUSE_MIN = Duration.ofMillis(20);
+    private static final Duration PAUSE_MIN = Duration.ofMillis(100);
     private static final Duration PAUSE_MAX = Duration.ofSeconds(30);
     private static final Duration STALE = Duration.ofMinutes(1);
 
