@@ -16,8 +16,8 @@ import { Router } from '@angular/router';
 import { Field, valueAt } from '../model/fields';
 import { GridColumns, GridRow, hasSequenceNumbers, nameOfRow, numberBefore } from '../model/grid';
 import { inSentence, pluralOf, someNames, titleOf } from '../model/names';
-import { BY_NAME } from '../model/review';
 import { Targets } from '../api/targets';
+import { naturalOrder } from '../model/natural-order';
 import { formatPath, Path } from '../model/path';
 import { portCell } from '../model/ports';
 import { isState, Schema } from '../model/schema';
@@ -162,7 +162,7 @@ export class EntryGrid {
     return this.attempt.run(async () => {
       const found = await find();
       const observed = this.hasTargets() ? await this.targets.observedAmong(found.map(({ target }) => target)) : [];
-      const entries = found.filter(({ target }) => !observed.includes(target)).sort((a, b) => BY_NAME.compare(a.target, b.target));
+      const entries = found.filter(({ target }) => !observed.includes(target)).sort((a, b) => naturalOrder(a.target, b.target));
       if (question === this.question() && ticks === this.ticks()) this.editor.set(found.length ? { ...how, entries, observed } : undefined);
     });
   }

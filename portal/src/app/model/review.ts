@@ -1,6 +1,7 @@
 import type { Edit, Preview } from './api-types';
 import { linesOf } from './lines';
 import { pluralOf, titleOf } from './names';
+import { naturalOrder } from './natural-order';
 import { Named } from './objects';
 import { Schema } from './schema';
 
@@ -22,8 +23,6 @@ export interface RowGroup {
 }
 
 export const EDIT_KINDS: EditKind[] = ['added', 'changed', 'deleted'];
-export const BY_NAME = new Intl.Collator('en', { numeric: true });
-
 /** What becomes of the object: one that gets or loses a value is changed. */
 export function kindOf({ leaf, edit: { before, after } }: Row): EditKind {
   return leaf ? 'changed' : before === undefined ? 'added' : after === undefined ? 'deleted' : 'changed';
@@ -44,7 +43,7 @@ export function groupsOf(rows: Row[]): RowGroup[] {
   return [...groups].map(([name, members]) => {
     const kinds = Map.groupBy(members, kindOf);
     const summary = EDIT_KINDS.filter(kind => kinds.has(kind)).map(kind => `${kinds.get(kind)!.length} ${kind}`);
-    return { name, rows: members.sort((a, b) => BY_NAME.compare(a.name, b.name)), summary: summary.join(', ') };
+    return { name, rows: members.sort((a, b) => naturalOrder(a.name, b.name)), summary: summary.join(', ') };
   });
 }
 

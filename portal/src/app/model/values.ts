@@ -1,4 +1,5 @@
 import { isAbbreviation, label, withoutModule } from './names';
+import { naturalOrder } from './natural-order';
 import { isState, Schema } from './schema';
 
 /** The two forms of a value: as JSON, and as the text that people type and read. */
@@ -138,7 +139,7 @@ export function shown(value: unknown, schema: Schema): string {
   if (Array.isArray(value)) {
     const texts = value.map(item => shown(item, schema.items ?? {}));
     const isUnordered = schema['x-yang-kind'] === 'leaf-list' && schema['x-yang-ordered-by'] !== 'user' && !isState(schema);
-    return (isUnordered ? texts.sort((a, b) => a.localeCompare(b, 'en', { numeric: true })) : texts).join(', ');
+    return (isUnordered ? texts.sort(naturalOrder) : texts).join(', ');
   }
   if (typeof value === 'boolean') return value ? 'Yes' : 'No';
   if (schema.enum) return enumText(String(value));

@@ -1,6 +1,7 @@
 import { Component, computed, input, output, signal } from '@angular/core';
 import type { components } from '@api';
 import { Edit } from '../api/change-sets';
+import { naturalOrder } from '../model/natural-order';
 import { EditsTable } from './edits-table';
 import { Icon } from './icon';
 
@@ -73,7 +74,7 @@ export class EditGroups {
       key: JSON.stringify([edit.path.replace(/\[.*?\]/g, ''), edit.service, added ? [added, removed] : [edit.before, edit.after]]),
       edit,
       summary,
-      edits: rows.map(row => this.edits()[row]).sort((a, b) => a.target.localeCompare(b.target, 'en', { numeric: true })),
+      edits: rows.map(row => this.edits()[row]).sort((a, b) => naturalOrder(a.target, b.target)),
     })),
   );
   private readonly chosen = signal<ReadonlyMap<string, boolean>>(new Map());

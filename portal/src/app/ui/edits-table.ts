@@ -3,9 +3,10 @@ import { Edit } from '../api/change-sets';
 import { Schemas } from '../api/schemas';
 import { SYSTEM, Targets } from '../api/targets';
 import { isOfInstances, withDefaults } from '../model/defaults';
+import { naturalOrder } from '../model/natural-order';
 import { named } from '../model/objects';
 import { isEntry, objectAround, parsePath, schemaPath } from '../model/path';
-import { BY_NAME, EDIT_KINDS, groupsOf, kindOf, Row, RowGroup, textOf } from '../model/review';
+import { EDIT_KINDS, groupsOf, kindOf, Row, RowGroup, textOf } from '../model/review';
 import { Schema } from '../model/schema';
 import { Icon } from './icon';
 import { PlaceLink } from './place-link';
@@ -40,7 +41,7 @@ export class EditsTable {
 
   /** An ordered list in which few entries differ has a row for each of those. */
   protected readonly shown = computed<Edit[]>(() =>
-    this.edits().flatMap(whole => whole.entries?.map(entry => ({ ...entry, target: whole.target, service: whole.service, whole })) ?? [whole]).sort((a, b) => BY_NAME.compare(a.target, b.target)),
+    this.edits().flatMap(whole => whole.entries?.map(entry => ({ ...entry, target: whole.target, service: whole.service, whole })) ?? [whole]).sort((a, b) => naturalOrder(a.target, b.target)),
   );
   /** A page that polls passes equal edits again. The table then stays on the screen. */
   private readonly distinct = computed(() => this.shown(), { equal: (one, other) => JSON.stringify(one) === JSON.stringify(other) });

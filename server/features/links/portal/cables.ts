@@ -1,4 +1,5 @@
 import type { Tone } from '@portal/ui/pill';
+import { naturalOrder } from '@portal/model/natural-order';
 import type { Check, Device, End, SiteMap } from './links-api';
 
 export interface Word {
@@ -26,7 +27,6 @@ export const VERDICTS: Record<Check['verdict'], Word> = {
 /** More lines than this are a blur. Then only those are drawn that differ from the plan, or that somebody asks for. */
 export const CABLES_DRAWN_MAX = 150;
 
-export const byName = new Intl.Collator('en', { numeric: true }).compare;
 export const differs = (verdict?: string) => !!verdict && verdict !== 'as-planned' && verdict !== 'unknown';
 export const count = (number: number, word: string) => `${number.toLocaleString('en')} ${word}${number === 1 ? '' : 's'}`;
 export const siteName = (site: string) => site || 'Without a site';
@@ -41,7 +41,7 @@ export function cablesOf({ links, checks }: SiteMap): Cable[] {
       verdict: verdict as Cable['verdict'],
       differs: differs(verdict),
     }))
-    .sort((one, other) => byName(one.key, other.key));
+    .sort((one, other) => naturalOrder(one.key, other.key));
 }
 
 export function isAbout(check: Check, { a, b }: Cable): boolean {

@@ -1,5 +1,6 @@
 import { Graph, layout } from '@dagrejs/dagre';
-import { byName, Cable } from './cables';
+import { naturalOrder } from '@portal/model/natural-order';
+import { Cable } from './cables';
 import type { Device } from './links-api';
 
 /** The usual words for roles, from the top of a network to its bottom. */
@@ -46,7 +47,7 @@ export function tiersOf(devices: Device[], cables: Cable[], site: string): strin
   for (const [id, rank] of ranks) for (const peer of peers.get(id)!) if (open.has(peer) && !ranks.has(peer)) ranks.set(peer, rank + 1);
   const last = devices.length + ROLES.length;
   const rankOf = ({ id, managed }: Device) => ranks.get(id) ?? (open.has(id) ? last : managed ? -1 : last + 1);
-  const sorted = devices.toSorted((one, other) => rankOf(one) - rankOf(other) || byName(one.name, other.name));
+  const sorted = devices.toSorted((one, other) => rankOf(one) - rankOf(other) || naturalOrder(one.name, other.name));
   const tiers = [...Map.groupBy(sorted, rankOf).values()].map(tier => tier.map(({ id }) => id));
   return cables.length > ORDERED_LINKS_MAX ? tiers : untangled(tiers, peers);
 }

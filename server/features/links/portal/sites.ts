@@ -5,7 +5,8 @@ import { latest } from '@portal/ui/latest';
 import { Pill } from '@portal/ui/pill';
 import { ProblemNote } from '@portal/ui/problem-note';
 import { refresh } from '@portal/ui/refresh';
-import { byName, count, siteName, troubles, Word } from './cables';
+import { naturalOrder } from '@portal/model/natural-order';
+import { count, siteName, troubles, Word } from './cables';
 import { LinksApi, Site } from './links-api';
 import { SiteMapView } from './site-map';
 
@@ -98,7 +99,7 @@ export class SitesPage {
     (this.sites() ?? [])
       .map(site => ({ name: site.name, title: siteName(site.name), size: count(site.devices, 'device'), words: wordsOf(site) }))
       .filter(({ title }) => title.toLowerCase().includes(this.text().trim().toLowerCase()))
-      .sort((one, other) => +!one.words.length - +!other.words.length || byName(one.title, other.title)),
+      .sort((one, other) => +!one.words.length - +!other.words.length || naturalOrder(one.title, other.title)),
   );
 
   constructor() {

@@ -1,6 +1,7 @@
 import { inject, Injectable } from '@angular/core';
 import { child } from '../../model/path';
 import { Configurations, ListQuery, Page } from '../../api/configurations';
+import { naturalOrder } from '../../model/natural-order';
 
 export type Health = 'ready' | 'progressing' | 'unhealthy' | 'drifted' | 'failed' | 'unknown';
 
@@ -48,7 +49,7 @@ export class Lifecycle {
   async versions(target: string, bundle: string, signal?: AbortSignal): Promise<string[]> {
     const list = child(child([], 'bundle', { name: bundle }), 'version');
     const { entries } = await this.configurations.list<{ version: string }>(target, list, { fields: 'version' }, signal);
-    return entries.map(({ version }) => version).sort((a, b) => b.localeCompare(a, 'en', { numeric: true }));
+    return entries.map(({ version }) => version).sort((a, b) => naturalOrder(b, a));
   }
 
   async deployments(target: string, signal?: AbortSignal): Promise<Deployment[]> {

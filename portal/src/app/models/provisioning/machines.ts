@@ -1,6 +1,7 @@
 import { Component, computed, inject, input, resource } from '@angular/core';
 import { Configurations } from '../../api/configurations';
 import { Problem } from '../../api/problem';
+import { naturalOrder } from '../../model/natural-order';
 import { child, formatPath, Path } from '../../model/path';
 import { Ago } from '../../ui/ago';
 import { Empty } from '../../ui/empty';
@@ -102,7 +103,7 @@ export class Machines {
       })),
     )
       .filter(row => row.installation ?? booting.has(row.name))
-      .sort((one, other) => one.name.localeCompare(other.name, undefined, { numeric: true }));
+      .sort((one, other) => naturalOrder(one.name, other.name));
   });
 
   constructor() {

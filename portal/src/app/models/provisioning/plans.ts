@@ -1,5 +1,6 @@
 /** A site of the model `provisioning`, arranged for the people who build it. Everything is read with its defaults. */
 
+import { naturalOrder } from '../../model/natural-order';
 import { Bounds, boundsOf, compare, isIpv6, numberOf, textOf } from './addresses';
 
 export interface DeviceType {
@@ -64,10 +65,8 @@ export interface Rack {
   loose: Device[];
 }
 
-const ORDER = new Intl.Collator('en', { numeric: true });
-
 function sorted<T>(all: T[] | undefined, key: (one: T) => string): T[] {
-  return (all ?? []).toSorted((a, b) => ORDER.compare(key(a), key(b)));
+  return (all ?? []).toSorted((a, b) => naturalOrder(key(a), key(b)));
 }
 
 export function racksOf(site: Site, types: DeviceType[]): Rack[] {

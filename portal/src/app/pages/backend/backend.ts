@@ -8,6 +8,7 @@ import { Found, State, SYSTEM, SystemState, Targets, TARGETS } from '../../api/t
 import { Basket } from '../../api/basket';
 import { inSentence, label, plural, withoutModule } from '../../model/names';
 import { IDEAS, OBSERVING, POLICIES } from '../../model/ideas';
+import { naturalOrder } from '../../model/natural-order';
 import { child, formatPath } from '../../model/path';
 import { sentence } from '../../model/values';
 import { writeAccess } from '../../ui/access';
@@ -112,7 +113,7 @@ export class BackendPage {
   protected readonly where = computed(() => (this.backends().length ? 'Each backend gets every change, and has its own outcome' : whereIs(this.connection())));
   /** Those that need somebody first. */
   protected readonly systems = computed(() =>
-    (this.shown()?.state?.system ?? []).toSorted((a, b) => Number(a.status === 'in-sync') - Number(b.status === 'in-sync') || a.name.localeCompare(b.name, 'en', { numeric: true })),
+    (this.shown()?.state?.system ?? []).toSorted((a, b) => Number(a.status === 'in-sync') - Number(b.status === 'in-sync') || naturalOrder(a.name, b.name)),
   );
   /** Of a target that has more than its connection. */
   protected readonly backends = computed(() =>
@@ -121,7 +122,7 @@ export class BackendPage {
         const settings = this.shown()?.backend?.find(one => one['name'] === state.name) ?? this.connection();
         return { name: state.name, state: state as State, where: whereIs(settings) };
       })
-      .sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true })),
+      .sort((a, b) => naturalOrder(a.name, b.name)),
   );
   protected readonly isObserved = computed(() => !!this.shown()?.state?.['observe-only']);
   protected readonly hasEvents = computed(() => this.shown()?.state?.['drift-detection'] === 'events');

@@ -4,9 +4,9 @@ import { Events } from '../../api/events';
 import { SYSTEM, TARGETS } from '../../api/targets';
 import { editsOf, Transactions } from '../../api/transactions';
 import { runOf } from '../../model/comments';
+import { naturalOrder } from '../../model/natural-order';
 import { parsePath } from '../../model/path';
 import { namesAdded } from '../../model/relative';
-import { BY_NAME } from '../../model/review';
 import { mayUndo } from '../../ui/access';
 import { Ago } from '../../ui/ago';
 import { Cards } from '../../ui/cards';
@@ -51,7 +51,7 @@ export class TransactionPage {
       .filter(({ target, before }) => target === SYSTEM && before === undefined)
       .flatMap(({ path, after }) => namesAdded(TARGETS, parsePath(path), after)),
   );
-  protected readonly backends = computed(() => (this.transaction.hasValue() ? this.transaction.value().targets.filter(target => target.status).sort((a, b) => BY_NAME.compare(a.target, b.target)) : []));
+  protected readonly backends = computed(() => (this.transaction.hasValue() ? this.transaction.value().targets.filter(target => target.status).sort((a, b) => naturalOrder(a.target, b.target)) : []));
 
   constructor() {
     inject(Events).on(

@@ -7,6 +7,7 @@ import { Problem } from '../../api/problem';
 import { CREDENTIALS, SYSTEM } from '../../api/targets';
 import { Trials } from '../../api/trials';
 import { KNOWN_CERTIFICATES, KNOWN_HOSTS } from '../../model/known-hosts';
+import { naturalOrder } from '../../model/natural-order';
 import { entryOf, parsePath, Path } from '../../model/path';
 import { Answers, hasNewLogin, modulesOf } from './answers';
 import { inParallel } from './in-parallel';
@@ -78,7 +79,7 @@ export class Onboarding {
       }
     });
     if (results.every(one => one.failure)) throw Problem.local(results[0].failure!);
-    return results.sort((one, other) => one.name.localeCompare(other.name, 'en', { numeric: true }));
+    return results.sort((one, other) => naturalOrder(one.name, other.name));
   }
 
   /** No password is sent: the connection is tried without a login. */

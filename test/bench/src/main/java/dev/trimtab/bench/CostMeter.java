@@ -46,12 +46,17 @@ final class CostMeter implements AutoCloseable {
 
     /** @param load makes calls, and returns how many */
     Cost measure(LongSupplier load) {
-        long bytes = threads.getTotalThreadAllocatedBytes();
+        long bytes = allocatedBytes();
         Duration time = processorTime();
         double calls = (double) load.getAsLong();
         return new Cost(
                 processorTime().minus(time).toNanos() / 1e3 / calls,
-                (threads.getTotalThreadAllocatedBytes() - bytes) / calls);
+                (allocatedBytes() - bytes) / calls);
+    }
+
+    /** Since the start of the process. */
+    long allocatedBytes() {
+        return threads.getTotalThreadAllocatedBytes();
     }
 
     private Duration processorTime() {

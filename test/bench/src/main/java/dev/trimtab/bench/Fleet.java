@@ -37,8 +37,14 @@ final class Fleet implements AutoCloseable {
     private final Processes.EchoProcess process;
     private @Nullable Plain plain;
 
-    /** @param writes the Sets that had values */
-    record Counts(long connections, long writes, long reads) {}
+    /**
+     * What all devices have seen.
+     *
+     * @param writes the Sets that had values
+     * @param calls those of gNMI, which heartbeats are not
+     * @param subscriptions the open ones that get the configuration
+     */
+    record Counts(long connections, long writes, long reads, long calls, long subscriptions) {}
 
     /** The seconds that a plain client needs to connect to all devices and read them, and to read a leaf of each, change it and read it back. */
     record Plain(double read, double change) {}
@@ -72,12 +78,22 @@ final class Fleet implements AutoCloseable {
                         "system",
                         "/system/proxies",
                         "{\"proxy\":[{\"name\":\"p%d\",\"url\":\"%s\"}]}".formatted(i, proxies.get(i))));
+        store(server);
+        setOfAll(server, i -> connection(hasTelemetry, proxies.isEmpty() ? "" : "p" + i % proxies.size()));
+    }
+
+    /** Gives a server the targets and their configurations, without connections. */
+    void store(Client server) {
         setOfAll(server, _ -> """
             "model":"flat","version":"1.0.0","label":[{"name":"fleet","value":"all"}]""");
         each(i -> server.addEntries("d" + i, 0, ENTRIES));
-        setOfAll(server, i -> """
+    }
+
+    /** The member of a target's entry that connects it. The proxy's name may be empty. */
+    String connection(boolean hasTelemetry, String proxy) {
+        return """
             "connection":{"address":"127.0.0.1","port":%d,"credentials":"fleet","telemetry":%b%s}""".formatted(
-                process.port(), hasTelemetry, proxies.isEmpty() ? "" : ",\"proxy\":\"p" + i % proxies.size() + '"'));
+                process.port(), hasTelemetry, proxy.isEmpty() ? "" : ",\"proxy\":\"" + proxy + '"');
     }
 
     void setOfAll(Client server, IntFunction<String> members) {
@@ -113,7 +129,7 @@ final class Fleet implements AutoCloseable {
                             .split(" ", -1))
                     .mapToLong(Long::parseLong)
                     .toArray();
-            return new Counts(counts[0], counts[1], counts[2]);
+            return new Counts(counts[0], counts[1], counts[2], counts[3], counts[4]);
         } catch (IOException e) {
             throw new UncheckedIOException("the devices do not answer", e);
         }

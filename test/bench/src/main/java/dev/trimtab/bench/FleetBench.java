@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * What many devices cost, each with TLS and 200 leaves: on one server, with telemetry, and when a cluster loses its leader.
+ * What many devices cost, each with TLS and 200 leaves: on one server, at its restart, with telemetry, and when a cluster loses its leader.
  *
  * <p>The property {@code bench.devices} says how many, 10,000 if it is not set. A tenth of them comes first, to show how each figure grows.
  * Names have the size, as in {@code fleet.1000.server.idle}. Only the tenth runs with telemetry, and behind proxies.
@@ -86,6 +86,9 @@ final class FleetBench {
             if (isAsked.test(prefix(size) + "server.")) {
                 server(fleet, place.resolve("server")).forEach(show.andThen(rows::add));
             }
+            if (isAsked.test(prefix(size) + "restart.")) {
+                restart(fleet, place.resolve("restart")).forEach(show.andThen(rows::add));
+            }
             if (size < DEVICES && isAsked.test(prefix(size) + "vlan.")) {
                 vlan(fleet, place.resolve("vlan")).forEach(show);
             }
@@ -138,6 +141,23 @@ final class FleetBench {
                 fleet.plainClient().change(),
                 2));
         return rows;
+    }
+
+    /** From the start of the process, as {@code ./trimtab up} does it, until each device is read and in sync. */
+    private static List<Row> restart(Fleet fleet, Path place) {
+        try (var server = ServerProcess.start(Processes.up(), place, fleet.serverSettings())) {
+            Processes.addFlatModel(server);
+            fill(fleet, server, false, List.of());
+        }
+        long reads = fleet.counts().reads();
+        long start = System.nanoTime();
+        double inSync;
+        try (var server = ServerProcess.start(Processes.up(), place, fleet.serverSettings());
+                var rest = new AdminClient(server)) {
+            await(() -> fleet.counts().reads() >= reads + fleet.size() && isInSync(fleet, rest));
+            inSync = secondsSince(start);
+        }
+        return List.of(row("restart.in-sync", fleet, inSync, "s", "a plain client", fleet.plainClient().read(), 4));
     }
 
     /** One more value in a leaf-list of each device, beside one leaf of each. Then one value less in a full trunk, beside one with ten. */

@@ -1,5 +1,10 @@
 package dev.trimtab.bench;
 
+import io.grpc.ServerInterceptors;
+import io.grpc.ServerInterceptor;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerCall;
+import io.grpc.Metadata;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.ByteString;
@@ -56,6 +61,7 @@ public final class FleetDevices extends gNMIGrpc.gNMIImplBase {
     private final AtomicLong connections = new AtomicLong();
     private final AtomicLong writes = new AtomicLong();
     private final AtomicLong reads = new AtomicLong();
+    private final AtomicLong calls = new AtomicLong();
 
     private final ScheduledExecutorService sampler = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().factory());
@@ -72,7 +78,7 @@ public final class FleetDevices extends gNMIGrpc.gNMIImplBase {
                 .useTransportSecurity(new File(args[0]), new File(args[1]))
                 .withOption(ChannelOption.SO_BACKLOG, 4096)
                 .directExecutor()
-                .addService(fleet)
+                .addService(ServerInterceptors.intercept(fleet, fleet.new CallCounter()))
                 .addTransportFilter(fleet.new Counter())
                 .build()
                 .start();
@@ -84,9 +90,19 @@ public final class FleetDevices extends gNMIGrpc.gNMIImplBase {
                 case CONFIGURATION, SAMPLES -> fleet.streamsConfiguration = line.equals(CONFIGURATION);
                 default -> fleet.edit(line);
             }
-            System.out.println(fleet.connections + " " + fleet.writes + " " + fleet.reads);
+            System.out.println(fleet.connections + " " + fleet.writes + " " + fleet.reads + " " + fleet.calls + " "
+ + fleet.subscribers.size());
         }
         server.shutdownNow();
+    }
+
+    private final class CallCounter implements ServerInterceptor {
+        @Override
+        public <Q, A> ServerCall.Listener<Q> interceptCall(
+                ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+            calls.incrementAndGet();
+            return next.startCall(call, headers);
+        }
     }
 
     private final class Counter extends ServerTransportFilter {

@@ -59,6 +59,7 @@ final class Branch implements AutoCloseable {
     private final String ref;
     private final ReentrantLock lock = new ReentrantLock(true);
     private @Nullable Repository clone;
+    private @Nullable PushedClone pushed;
     private @Nullable ObjectId head;
     private Instant freshUntil = Instant.MIN;
     private int commits;
@@ -222,7 +223,10 @@ final class Branch implements AutoCloseable {
                 repository, commit.name(), to, !to.equals(ref), null, parent == null ? ObjectId.zeroId() : parent);
         String said;
         freshUntil = Instant.MIN;
-        try (var connection = Connection.open(repository, as, access)) {
+        if (pushed == null) {
+            pushed = new PushedClone(folder.toFile());
+        }
+        try (var connection = Connection.open(pushed, as, access)) {
             said = connection
                     .transport()
                     .push(NullProgressMonitor.INSTANCE, List.of(update))
@@ -326,7 +330,11 @@ final class Branch implements AutoCloseable {
         if (clone != null) {
             clone.close();
         }
+        if (pushed != null) {
+            pushed.close();
+        }
         clone = null;
+        pushed = null;
         head = null;
         freshUntil = Instant.MIN;
     }
