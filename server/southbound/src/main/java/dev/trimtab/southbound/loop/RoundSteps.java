@@ -543,7 +543,7 @@ final class RoundSteps {
             return;
         }
         if (session.traits().isDevice()) {
-            next.backlog = next.backlog.refused();
+            next.backlog = next.backlog.refused(next.policy().correctsDrift());
         } else if (session.traits().hasSystems()) {
             next.backlog = next.backlog.resent(); // or each retry would correct later edits too
         }

@@ -160,9 +160,13 @@ public record Backlog(
                 : new Waiting(steps, newest, forgotten != null, true, taken.requester, taken.isForced, taken.isLast);
     }
 
-    /** The backend has refused the round. */
-    public Backlog refused() {
-        return taken == null || taken.requester == null
+    /**
+     * The backend has refused the round.
+     *
+     * @param correctsDrift whether the policy will ask again. Otherwise the server's own request, for an empty replacement, has to last
+     */
+    public Backlog refused(boolean correctsDrift) {
+        return taken == null || (taken.requester == null && !correctsDrift)
                 ? this
                 : new Backlog(
                         steps,
@@ -172,7 +176,7 @@ public record Backlog(
                         later);
     }
 
-    /** Whether the backend has refused a user's correction, and no change has come since. */
+    /** Whether the backend has refused a correction, and no change has come since. */
     public boolean hasRefusedRequest() {
         return taken != null && taken.isRefused;
     }

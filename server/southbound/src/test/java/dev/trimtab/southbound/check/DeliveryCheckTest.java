@@ -182,6 +182,25 @@ class DeliveryCheckTest {
                 .endsWith("\n");
     }
 
+    @Test
+    void refusedCorrectionOfThePolicyIsNotSentWithTheNextChange() {
+        var explorer = new Explorer(Shape.PRESENCE, new Setting(ConnectionSettings.Drift.Policy.CORRECT, false));
+
+        assertThat(explorer.story("import, colleague ntp/peer=c, refusal, timer, change ntp/server=u, timer"))
+                .containsSubsequence("status=refused", "change ntp/server=u:", "sync=drifted", "timer:", "AUDIT")
+                .endsWith("state=State[sync=in-sync, message=]]\n");
+    }
+
+    @Test
+    void smallEditBehindAnUnansweredCorrectionSaysThatItsListKeepsTheDrift() {
+        assertThat(story(Shape.LEAF_LIST, "import, lost_answer, correct, colleague -search[.=a], value search[.=c], timer"))
+                .containsSubsequence(
+                        "becomes [\"c\"] on the device, which keeps the edits of others",
+                        "the device keeps its own value",
+                        "sync=drifted")
+                .endsWith("\n");
+    }
+
     /** Returns the number of sequences. */
     static long check(int length) {
         Pattern wanted = Pattern.compile(System.getProperty("trimtab.check.only", ""));

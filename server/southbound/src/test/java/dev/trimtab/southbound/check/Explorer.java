@@ -39,7 +39,7 @@ final class Explorer {
 
     private final Map<String, Told.State> states = new HashMap<>();
 
-    /** Whether a last step is possible. Only an undo depends on the history, so the others are tried once for each present state. */
+    /** Whether a step that has been tried is possible, by its {@link #outlook}. It is not tried again as the last of a sequence. */
     private final Map<String, Boolean> lastSteps = new HashMap<>();
 
     /** The Sets of the step that is being taken. */
@@ -114,6 +114,7 @@ final class Explorer {
                     }
                     sets.clear();
                     World next = tried(from.getValue(), step).orElse(null);
+                    outlook(from.getValue(), step).ifPresent(key -> lastSteps.put(key, next != null));
                     if (prunes && step.kind() != Step.Kind.COLLEAGUE) {
                         idleFaults.put(with(from.getValue().steps(), step), idleFaults());
                     }
@@ -186,10 +187,18 @@ final class Explorer {
     }
 
     private boolean tryLast(World from, Step step) {
-        return (step.kind() == Step.Kind.UNDO || step.kind() == Step.Kind.SERVICE)
-                ? tried(from, step).isPresent()
-                : lastSteps.computeIfAbsent(
-                        from.key() + step, _ -> tried(from, step).isPresent());
+        return outlook(from, step)
+                .map(key -> lastSteps.computeIfAbsent(key, _ -> tried(from, step).isPresent()))
+                .orElseGet(() -> tried(from, step).isPresent());
+    }
+
+    /** All on which a step's result depends. Empty for an undo, since that depends on the whole history. */
+    private static Optional<String> outlook(World from, Step step) {
+        return switch (step.kind()) {
+            case UNDO -> Optional.empty();
+            case SERVICE -> Optional.of(from.key() + step + from.judge().serviceKey());
+            default -> Optional.of(from.key() + step);
+        };
     }
 
     private Optional<World> tried(World from, Step step) {

@@ -91,6 +91,11 @@ public final class Judge {
         return isAllImported + " " + isForced + commit + unrestored + (waiting.isEmpty() ? "" : waiting + historyKey());
     }
 
+    /** What else matters to the deletion of the service's instance. */
+    String serviceKey() {
+        return String.valueOf(effects.get(Request.SERVICE));
+    }
+
     String historyKey() {
         return imports + " " + ofValues + effects;
     }
