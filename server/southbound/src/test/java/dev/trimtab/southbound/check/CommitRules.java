@@ -1,16 +1,14 @@
 package dev.trimtab.southbound.check;
 
-import com.google.common.collect.Sets;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The rules for a confirmed commit, from its write until the device has followed the decision. The target is locked meanwhile.
  *
- * @param nodes those that the commit sets
+ * @param nodes those that the commit changes
  * @param decision the step that has confirmed or cancelled it; null while it waits
  */
 record CommitRules(Set<String> nodes, Step.@Nullable Kind decision) {
@@ -21,17 +19,17 @@ record CommitRules(Set<String> nodes, Step.@Nullable Kind decision) {
 
     static CommitRules of(Judge.Scene before, Judge.Scene after) {
         Values wanted = after.configuration().effective();
-        return new CommitRules(
-                new TreeSet<>(Sets.filter(before.configuration().effective().differences(wanted), wanted::has)), null);
+        return new CommitRules(before.configuration().effective().differences(wanted), null);
     }
 
     /**
      * Judges one step. Returns the rules for the next one; empty once the commit is over.
      *
-     * @param correctsUnseen whether the policy corrects drift, and a fault keeps that out of the audit log
+     * @param isUnseen whether a fault keeps what the step overwrites out of its result and of the audit log
+     * @param corrects whether the policy corrects drift
      */
     Optional<CommitRules> judge(
-            Step step, Lasting before, Told told, Judge.Scene scene, Lasting after, boolean correctsUnseen) {
+            Step step, Lasting before, Told told, Judge.Scene scene, Lasting after, boolean isUnseen, boolean corrects) {
         Step.Kind now = step.kind().isDecision() ? step.kind() : decision;
         Values wanted = scene.configuration().effective();
         Values keeps = after.values().effective();
@@ -39,18 +37,17 @@ record CommitRules(Set<String> nodes, Step.@Nullable Kind decision) {
             for (String node : before.values().effective().differences(keeps)) {
                 boolean isNamed = now != null
                         && keeps.agrees(wanted, node)
-                        && (correctsUnseen
+                        && ((corrects && isUnseen)
                                 || Stream.concat(
                                                 told.from(Statement.Source.AUDIT).stream(),
                                                 told.from(Statement.Source.RESULT).stream())
                                         .anyMatch(one -> one.covers(node) || Values.areRivals(node, one.place())));
-                // A commit that had nothing to write has locked nothing, so its undo may add what a colleague has
-                // removed.
-                boolean isAdded = step.kind().isDecision()
+                // A commit that had nothing to write has locked nothing, so its undo may meet a colleague's edit.
+                boolean isUndone = step.kind().isDecision()
                         && !before.isLocked()
-                        && !before.values().has(node)
+                        && (!before.values().has(node) || (isUnseen && nodes.contains(node)))
                         && keeps.agrees(wanted, node);
-                Judge.require(isNamed || isAdded, LEAVES, node);
+                Judge.require(isNamed || isUndone, LEAVES, node);
             }
             // A value that is written again, and then corrected within the step, shows only in the audit log.
             told.from(Statement.Source.AUDIT).stream()
@@ -68,7 +65,8 @@ record CommitRules(Set<String> nodes, Step.@Nullable Kind decision) {
         if (told.status().equals("applied")) {
             Judge.require(!after.isLocked(), "8 applied, but the device still waits for the decision", scene.device());
             nodes.forEach(node -> Judge.require(
-                    now != Step.Kind.CONFIRM || keeps.agrees(wanted, node), "8 a confirmed commit is lost", node));
+                    now != Step.Kind.CONFIRM || !wanted.has(node) || keeps.agrees(wanted, node),
+                    "8 a confirmed commit is lost", node));
         }
         return after.isLocked() ? Optional.of(new CommitRules(nodes, now)) : Optional.empty();
     }

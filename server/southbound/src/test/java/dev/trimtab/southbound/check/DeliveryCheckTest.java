@@ -130,6 +130,7 @@ class DeliveryCheckTest {
             MANDATORY       | REPORT | false | service link[a]/kind=a link[a]/text=s, lost_answer, service link[a]/kind=a link[a]/text=s, colleague link[a]/kind=c, timer
             LIST            | CORRECT | false | import, colleague -port[a]/mtu, change -port[a], failed_read, undo 2
             LEAF_LIST       | CORRECT | false | import, colleague -search[.=a], ignored_set, service search[.=s], service search[.=s]
+            MANDATORY       | ADOPT | false | change link[a]/kind=u, timed -link[a], colleague link[a]/kind=c, failed_read, cancel
             """)
     void sequenceKeepsTheRules(Shape shape, ConnectionSettings.Drift.Policy policy, boolean isExclusive, String steps) {
         assertThat(new Explorer(shape, new Setting(policy, isExclusive)).story(steps))
@@ -198,6 +199,24 @@ class DeliveryCheckTest {
                         "becomes [\"c\"] on the device, which keeps the edits of others",
                         "the device keeps its own value",
                         "sync=drifted")
+                .endsWith("\n");
+    }
+
+    @Test
+    void cancellationWithoutAnAnswerNamesWhatItHasOverwrittenAfterItsRetry() {
+        assertThat(story(
+                        Shape.MANDATORY,
+                        "change link[a]/kind=u, timed -link[a], colleague link[a]/kind=c, lost_answer, cancel, timer"))
+                .containsSubsequence("timer:", "it has overwritten what the device had at /box/link[name=a]/kind")
+                .endsWith("\n");
+    }
+
+    @Test
+    void previewOfAnImportThatReturnsCoversItsDefaults() {
+        var explorer =
+                new Explorer(Shape.DEFAULT, new Setting(ConnectionSettings.Drift.Policy.ADOPT, false).overGnmi());
+
+        assertThat(explorer.story("import, colleague port[a]/mtu=1400, undo 1, failed_read, undo 2"))
                 .endsWith("\n");
     }
 

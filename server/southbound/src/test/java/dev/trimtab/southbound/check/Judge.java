@@ -120,8 +120,8 @@ public final class Judge {
 
     /** As {@link #judge(Step, Scene, Told, Scene)}, at a device that has confirmed commits. */
     void judge(Step step, Scene before, Told told, Scene after, CommitRules.Lasting kept, CommitRules.Lasting keeps) {
-        boolean correctsUnseen = setting.policy() == ConnectionSettings.Drift.Policy.CORRECT
-                && (fault == Step.Kind.FAILED_READ || fault == Step.Kind.LOST_ANSWER);
+        boolean corrects = setting.policy() == ConnectionSettings.Drift.Policy.CORRECT;
+        boolean isUnseen = fault == Step.Kind.FAILED_READ || fault == Step.Kind.LOST_ANSWER;
         if (commit == null || step.kind().isFault() || step.kind() == Step.Kind.COLLEAGUE) {
             judge(step, before, told, after);
         } else {
@@ -131,7 +131,7 @@ public final class Judge {
         commit = step.kind() == Step.Kind.TIMED ? CommitRules.of(before, after) : commit;
         if (commit != null && step.kind() != Step.Kind.COLLEAGUE) {
             commit =
-                    commit.judge(step, kept, told, after, keeps, correctsUnseen).orElse(null);
+                    commit.judge(step, kept, told, after, keeps, isUnseen, corrects).orElse(null);
             waiting.clear();
             effects.clear();
         }

@@ -33,14 +33,19 @@ public record Statement(Source source, String place, Content before, Content aft
     }
 
     /** The values are those at and below the place. Of an order, they are only the entries. */
-    public record Content(Kind kind, Values values) {
+    public record Content(Kind kind, Values listed) {
+        /** Those of them that are no defaults. */
+        Values values() {
+            return listed.effective();
+        }
+
         boolean hasValues() {
             return kind == Kind.VALUE || kind == Kind.NOTHING;
         }
 
         @Override
         public String toString() {
-            return kind == Kind.VALUE || kind == Kind.ORDER ? values.toString() : kind.name();
+            return kind == Kind.VALUE || kind == Kind.ORDER ? listed.toString() : kind.name();
         }
     }
 
@@ -110,7 +115,7 @@ public record Statement(Source source, String place, Content before, Content aft
         if (json == null) {
             return new Content(Kind.NOTHING, Values.NONE);
         }
-        Values values = Values.NONE.merged(place, json).effective();
+        Values values = Values.NONE.merged(place, json);
         return place.equals(Values.RULES)
                 ? new Content(Kind.ORDER, values.without(node -> !Values.isEntry(node)))
                 : new Content(Kind.VALUE, values);
@@ -138,7 +143,7 @@ public record Statement(Source source, String place, Content before, Content aft
         return before.kind() == Kind.OTHER
                 && after.kind() == Kind.VALUE
                 && !node.equals(place)
-                && !after.values().has(node);
+                && !after.listed().has(node);
     }
 
     /** The password in an entry is never shown. */
