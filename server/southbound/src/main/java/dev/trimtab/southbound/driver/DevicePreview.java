@@ -204,6 +204,7 @@ public final class DevicePreview {
                 .filter(node -> node.kind() == Kind.ABSENT)
                 .map(Node::path)
                 .filter(path -> !change.lineage().merged().contains(path)
+                        && !plan.onlyReturns(path)
                         && conflicts.stream().noneMatch(named -> Nodes.isWithin(path, named.path())))
                 .map(path -> tell('!', path, NOTHING, UNSAID, " is missing on the device"));
         Stream<String> orders = plan.restoration().drifted().stream()

@@ -37,6 +37,8 @@ import org.jspecify.annotations.Nullable;
 /** The steps of a comparison, which reports drift, applies the drift policy, or decides whether a hold ends. Rounds do not wait for it. */
 final class ComparisonSteps {
     private static final String CHANGING = "a change is on its way";
+    private static final String LATE =
+            "an earlier change got no answer and may still arrive; the comparison follows when its request-timeout has passed";
     private static final String NO_CONNECTION = "there is no connection";
 
     /** The delay of a drift check while the backend is being changed. */
@@ -154,7 +156,7 @@ final class ComparisonSteps {
      * correction. The policy's own correction leads to no comparison: a backend that keeps its value would be corrected without end.
      */
     void confirmed(Plan plan, Verdict verdict) {
-        if (plan.restoration().hasImport() || Verdict.leavesDrift(plan)) {
+        if (plan.restoration().hasImport() || Verdict.leavesDrift(plan) || verdict.equals(new Verdict.Doubt(Verdict.ROLLED_BACK))) {
             request(Due.LOOK);
         } else if (verdict instanceof Verdict.Doubt) {
             request(Due.CHECK);
@@ -243,10 +245,10 @@ final class ComparisonSteps {
             skip("one of its systems cannot be read", interval());
         } else if (session == 0 || troubled.isPresent()) {
             skip(session == 0 ? NO_CONNECTION : troubled.orElseThrow(), SOON);
-        } else if (confirmed.isEmpty()
-                || run().sent().size() > 1
-                || next.late.threaten(confirmed.get().revision())) {
-            skip(CHANGING, SOON); // after a late Set, what differs may be our own value, which is about to be repaired
+        } else if (confirmed.isEmpty() || run().sent().size() > 1) {
+            skip(CHANGING, SOON);
+        } else if (next.late.threaten(confirmed.get().revision())) {
+            skip(LATE, SOON); // what differs may be our own value, which is about to be repaired
         } else {
             next.run(new Command.Compare(confirmed.get(), intended));
         }

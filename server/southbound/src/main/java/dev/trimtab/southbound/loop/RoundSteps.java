@@ -422,7 +422,9 @@ final class RoundSteps {
         if (isCertain) {
             next.changeSent(next.sent.rolledBack(revision));
         }
-        known = known.found(null);
+        // A device that has rolled back in this session has what it had before, and needs no whole configuration.
+        known = known.found(isCertain && session.isGreeted() ? known.applied() : null);
+        doubt = doubt == null && known.applied() != null ? Verdict.ROLLED_BACK : doubt;
         next.status.pending();
         again();
     }

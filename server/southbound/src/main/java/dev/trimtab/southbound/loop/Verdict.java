@@ -21,6 +21,9 @@ sealed interface Verdict {
     Observed.Unknown RECONNECTED =
             new Observed.Unknown(Cause.UNCOMPARED, "the backend has not been compared since it was connected");
 
+    Observed.Unknown ROLLED_BACK = new Observed.Unknown(
+            Cause.UNCOMPARED, "the device has rolled a commit back, and has not been compared since");
+
     /** The doubt in a new session whose first round sends the whole configuration. That write ends it. */
     Observed.Unknown UNWRITTEN = new Observed.Unknown(
             Cause.UNCOMPARED, "there was nothing to send, and the backend has not been compared yet");

@@ -45,7 +45,7 @@ public record DevicePlanner(DeliveryState state, DeviceReads reads, long term) {
         Scope shared = isHeld ? Scope.HELD : Scope.OURS;
         Scope exclusive = isHeld ? Scope.HELD_EXCLUSIVE : Scope.EXCLUSIVE;
         return DeviceComparison.of(
-                state,
+                new LateArrivals(state, reads).withoutUnseen(), // as a correction does
                 state.withImports(configuration),
                 reads,
                 state.policy().isExclusive() ? exclusive : shared,

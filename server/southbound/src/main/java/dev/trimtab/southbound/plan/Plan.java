@@ -165,7 +165,7 @@ public record Plan(
                                     && !keepsValuesOfOthers(node)
                                     && reaches(node, next.isEmpty());
                         case ABSENT ->
-                            Nodes.at(to(), node.path()).stream()
+                            !onlyReturns(node.path()) && Nodes.at(to(), node.path()).stream()
                                     .anyMatch(wanted -> !Nodes.isEntity(wanted.instance()) || creates(node.path()));
                         case UNKNOWN ->
                             !node.text().equals(Overwritten.NO_VALUE)
@@ -175,6 +175,12 @@ public record Plan(
                         case ENTRY -> false;
                     };
                 });
+    }
+
+    /** Whether the plan restores a node that the configuration never had: the device lacks it because of our own change. */
+    public boolean onlyReturns(Path node) {
+        return from().stream().allMatch(one -> Nodes.at(one, node).isEmpty())
+                && restoration.restored().stream().anyMatch(back -> Nodes.isWithin(back.path(), node));
     }
 
     public Plan with(BackendChange other) {

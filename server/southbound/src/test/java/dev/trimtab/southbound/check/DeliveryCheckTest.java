@@ -170,6 +170,32 @@ class DeliveryCheckTest {
     }
 
     @Test
+    void deletedValueThatReturnsIsDriftAlsoIfAnUnansweredChangeHadIt() {
+        assertThat(story(
+                        Shape.LIST,
+                        "change port[a]/text=u, lost_answer, change port[b]/text=u, timer, change -port[a]/text, timer, colleague port[a]/text=c"))
+                .endsWith("state=State[sync=drifted, message=--adopt or --correct]]\n");
+    }
+
+    @Test
+    void undoDoesNotCallTheCaseThatItRestoresOverwritten() {
+        String story = story(Shape.CHOICE, "colleague clock/city=c, change clock/utc/offset=u, undo 1");
+
+        assertThat(story.substring(story.lastIndexOf("undo 1:")))
+                .contains("/box/clock/city \"c\" returns")
+                .doesNotContain("is missing", "overwritten");
+    }
+
+    @Test
+    void cancellationCorrectsNoDrift() {
+        var explorer = new Explorer(Shape.LIST, new Setting(ConnectionSettings.Drift.Policy.CORRECT, false));
+
+        assertThat(explorer.story("change port[a]/text=u, colleague port[a]/text=c, timed port[b]/text=u, cancel"))
+                .doesNotContain("AUDIT")
+                .endsWith("state=State[sync=drifted, message=--adopt or --correct]]\n");
+    }
+
+    @Test
     void ruleIsNotDeletedInPart() {
         assertThat(story(Shape.ORDERED_LIST, "import, failed_read, change -rule[a]"))
                 .contains("only a part of /box/rule[name=a]")
