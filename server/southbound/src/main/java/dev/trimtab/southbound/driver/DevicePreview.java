@@ -396,6 +396,8 @@ public final class DevicePreview {
                 logged.edits().stream()
                         .filter(Edit.Put.class::isInstance)
                         .map(Edit.Put.class::cast)
+                        .filter(put -> !state().policy().adoptsDrift()
+                                || !logged.lineage().merged().contains(put.path()))
                         .map(put -> state().policy().adoptsDrift()
                                         && UserOrder.isList(PathResolver.logged(present.model(), put.path()))
                                 ? tell(
@@ -465,7 +467,7 @@ public final class DevicePreview {
                                 UNSAID,
                                 plan.writes(path) ? content(node, plan.to()) : UNCHANGED,
                                 " stays on the device")
-                        : returns(path, node.text());
+                        : returns(path, Nodes.json(plan.to(), path).orElse(node.text()));
         };
     }
 

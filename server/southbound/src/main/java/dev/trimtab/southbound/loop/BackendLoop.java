@@ -40,7 +40,7 @@ public final class BackendLoop {
                     next.status.committed(change.revision());
                 }
                 next.backlog = next.backlog.add(change, after);
-                next.rounds.wake();
+                next.rounds.committed();
             }
             case Event.Missed(Revision last) -> {
                 next.backlog = next.backlog.missed(last);

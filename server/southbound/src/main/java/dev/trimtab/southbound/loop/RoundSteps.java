@@ -22,6 +22,7 @@ import dev.trimtab.southbound.plan.Backlog;
 import dev.trimtab.southbound.plan.Goal;
 import dev.trimtab.southbound.plan.Known;
 import dev.trimtab.southbound.plan.Plan;
+import dev.trimtab.southbound.plan.Restoration;
 import dev.trimtab.southbound.records.Results;
 import dev.trimtab.southbound.records.SentRevisions;
 import java.time.Duration;
@@ -110,6 +111,21 @@ final class RoundSteps {
         } else if (activity == Activity.BUSY) {
             activity = Activity.SIGNALLED;
         }
+    }
+
+    /** A change is sent without the correction that a device has refused in a new session. A drift check follows it. */
+    void committed() {
+        boolean isUntouched = !known.hasFailed() && next.sent.unconfirmed().isEmpty();
+        if (known.hasRefused()
+                && known.applied() == null
+                && isUntouched
+                && isDevice()
+                && next.policy().correctsDrift()
+                && next.policy().readsBack()) {
+            known = known.found(next.sent.confirmed().orElse(null));
+            doubt = Verdict.RECONNECTED;
+        }
+        wake();
     }
 
     void on(Event.OfRound result) {
@@ -508,7 +524,8 @@ final class RoundSteps {
         List<Path> shown = written == null ? List.of() : written;
         boolean isUntouched = written != null && written.isEmpty();
         SentRevisions before = command.write().before();
-        next.changeSent(isUntouched ? before : before.sendingPart(attempt.to(), shown));
+        Restoration restoration = attempt.plan().restoration();
+        next.changeSent(isUntouched ? before : before.sendingPart(attempt.to(), shown, restoration::withoutReleased));
         known = isUntouched ? known : known.found(null);
         suspect = written == null ? attempt.to() : suspect;
         var refusal = new Refusal(attempt.goal(), attempt, command.cause(), shown);

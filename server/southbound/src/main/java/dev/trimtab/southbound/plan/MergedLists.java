@@ -167,6 +167,7 @@ public final class MergedLists {
                                         ? after
                                         : merged(at, present, before, after, after)));
                 overwritten.put(path, true);
+                unowned.remove(path);
                 return;
             }
             overwritten.computeIfPresent(path, (_, wasLast) -> wasLast && !isMerged);
@@ -182,11 +183,18 @@ public final class MergedLists {
                             && !imported.lineage().merged().contains(list));
             for (Path list : Sets.intersection(imported.lineage().merged(), next.keySet())) {
                 if (changed.contains(list) && Nodes.at(changed.before(), list).isEmpty()) {
-                    overwritten.remove(list);
+                    overwritten.replace(list, false);
                     unowned.add(list);
                 }
             }
         }
+    }
+
+    /** A list of a configuration, with the values that a change adds and without those that it removes. */
+    static Node with(ChangedNodes changed, TargetSnapshot configuration, Path list) {
+        Instance at = PathResolver.logged(configuration.model(), list);
+        List<Object> after = values(changed.after(), at);
+        return node(at, merged(at, values(configuration, at), values(changed.before(), at), after, after));
     }
 
     /** A value is removed unless the device had it earlier, and is added only if it had. */
@@ -242,8 +250,7 @@ public final class MergedLists {
                 List<Object> configured = values(intended, at);
                 if (!isSame(at, result, configured)) {
                     ends.add(node(at, result));
-                    boolean isShared =
-                            state.memory().isShared(path) || (unowned.contains(path) && !overwritten.containsKey(path));
+                    boolean isShared = state.memory().isShared(path) || unowned.contains(path);
                     if (!isShared
                             || !Meanings.ofAll(at.schema(), result)
                                     .containsAll(Meanings.ofAll(at.schema(), configured))) {

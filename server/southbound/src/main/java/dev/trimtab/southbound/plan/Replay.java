@@ -165,11 +165,12 @@ public final class Replay {
                 .filter(_ -> !edits.isEmpty());
     }
 
-    /** A list that is written as a whole would lose its imported entries. */
+    /** A list that is written as a whole would lose its imported entries, and a leaf-list its singly imported values. */
     private boolean isSent(Edit edit, LoggedChange ofImport) {
         return state.policy().adoptsDrift()
                 && ofImport.lineage().isUndo()
                 && edit instanceof Edit.Put
+                && !ofImport.lineage().merged().contains(edit.path())
                 && !(ofImport.change().model().equals(intended.model().id())
                         && UserOrder.isList(PathResolver.logged(intended.model(), edit.path())));
     }
@@ -234,11 +235,12 @@ public final class Replay {
                 .filter(edit -> !isAsBefore(edit, sent))
                 .map(Edit::path)
                 .toList();
+        Set<Path> lists = imported.lineage().merged();
         List<Node> waiting = new ChangedNodes(changed.before(), sent, places, _ -> false)
                 .values().stream()
                         .filter(node -> node.kind() != Kind.ORDER
-                                && (!changed.contains(node.path())
-                                        || imported.lineage().merged().contains(node.path())))
+                                && (!changed.contains(node.path()) || lists.contains(node.path())))
+                        .map(node -> lists.contains(node.path()) ? MergedLists.with(changed, sent, node.path()) : node)
                         .toList();
         return Restoration.with(next, waiting);
     }

@@ -86,21 +86,22 @@ public final class SharedLeafLists {
             throws BackendRefusedException, BackendUnavailableException {
         Claims claims = basis.claims();
         List<Edit> edits = new ArrayList<>();
+        List<Path> ofPeople = keepsDrift
+                ? List.of()
+                : basis.memory().paths(DeviceMemory.Kind.SHARED).stream()
+                        .filter(list -> !isWrittenWhole(list))
+                        .toList();
         for (Path place : places) {
-            Stream<Path> ofPeople = keepsDrift
-                    ? Stream.empty()
-                    : basis.memory().paths(DeviceMemory.Kind.SHARED).stream().filter(list -> !isWrittenWhole(list));
             List<Match> lists = Stream.concat(
                             claims.within(place)
                                     .filter(claim -> claim.node().value().isPresent())
                                     .map(claim -> claim.node().path()),
-                            ofPeople)
+                            ofPeople.stream())
                     .distinct()
                     .filter(list -> !basis.isStrict(list))
                     .flatMap(list -> Nodes.at(intended, list).stream())
                     .filter(list -> isShared(list, claims)
-                            || (!keepsDrift
-                                    && basis.memory().isShared(list.instance().path())))
+                            || ofPeople.contains(list.instance().path()))
                     .toList();
             Optional<PresentTree> present = lists.isEmpty() ? Optional.empty() : read(lists, intended);
             for (Match list : lists) {

@@ -117,10 +117,15 @@ public record SentRevisions(
         return (isFull ? without(snapshots().get(OF_ADAPTER_MAX / 2).revision()) : this).sending(next);
     }
 
-    /** Adds a configuration that a device has refused, with only the places at which it has carried that out all the same. */
-    public SentRevisions sendingPart(TargetSnapshot refused, List<Path> written) {
-        TargetSnapshot base =
-                byRevision.isEmpty() ? Nodes.empty(refused) : snapshots().getLast();
+    /**
+     * Adds a configuration that a device has refused, with only the places at which it has carried that out all the same.
+     *
+     * @param unwritten makes the edits for which nothing is sent, such as the undo of an import
+     */
+    public SentRevisions sendingPart(
+            TargetSnapshot refused, List<Path> written, UnaryOperator<TargetSnapshot> unwritten) {
+        TargetSnapshot base = unwritten.apply(
+                byRevision.isEmpty() ? Nodes.empty(refused) : snapshots().getLast());
         if (isConfirmed(refused) || !base.model().equals(refused.model())) {
             return sending(refused);
         }

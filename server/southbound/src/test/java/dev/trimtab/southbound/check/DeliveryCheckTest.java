@@ -137,6 +137,25 @@ class DeliveryCheckTest {
                 .endsWith("\n");
     }
 
+    /** Those that were found with reads as over gNMI. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            DEFAULT   | ADOPT   | false | import, colleague port[a]/mtu=1400, undo 1, failed_read, undo 2
+            LEAF_LIST | ADOPT   | false | value search[.=c], import, false_refusal, undo 2, timer
+            LEAF_LIST | ADOPT   | false | service search[.=s], import, refusal, undo 2, value search[.=c]
+            LEAF_LIST | CORRECT | false | refusal, change search[.=u], refusal, prior_import, change -search
+            LEAF_LIST | CORRECT | false | refusal, service search[.=s], refusal, prior_import, change -search[.=a]
+            LEAF_LIST | CORRECT | false | value search[.=c], lost_answer, change -search, colleague search[.=s], undo 2
+            LEAF_LIST | CORRECT | false | value search[.=c], service search[.=s], lost_answer, correct, change search[.=u]
+            LEAF_LIST | CORRECT | false | change search[.=u], lost_answer, undo 1, colleague search[.=s], prior_import
+            LEAF_LIST | CORRECT | true  | import, colleague search[.=c], refusal, restart, change -search[.=a]
+            """)
+    void sequenceKeepsTheRulesOverGnmi(
+            Shape shape, ConnectionSettings.Drift.Policy policy, boolean isExclusive, String steps) {
+        assertThat(new Explorer(shape, new Setting(policy, isExclusive).overGnmi()).story(steps))
+                .endsWith("\n");
+    }
+
     @Test
     void undoBringsBackTheRulesThatAnIgnoredUpdateHasCost() {
         assertThat(story(Shape.ORDERED_LIST, "import, ignored_updates, change rule[u]/action=drop ^rule[u], undo 2"))
@@ -212,12 +231,12 @@ class DeliveryCheckTest {
     }
 
     @Test
-    void previewOfAnImportThatReturnsCoversItsDefaults() {
-        var explorer =
-                new Explorer(Shape.DEFAULT, new Setting(ConnectionSettings.Drift.Policy.ADOPT, false).overGnmi());
+    void undoOfTheImportOfOneValueLeavesThatOnTheDevice() {
+        var explorer = new Explorer(Shape.LEAF_LIST, new Setting(ConnectionSettings.Drift.Policy.ADOPT, false));
 
-        assertThat(explorer.story("import, colleague port[a]/mtu=1400, undo 1, failed_read, undo 2"))
-                .endsWith("\n");
+        assertThat(explorer.story("service search[.=s], prior_import, undo 2"))
+                .doesNotContain("it is overwritten")
+                .endsWith("/box/search[.=a]=, /box/search[.=s]=} [], transactions=3, state=State[sync=in-sync, message=]]\n");
     }
 
     /** Returns the number of sequences. */

@@ -258,7 +258,8 @@ public final class Judge {
                         || round.undoneBy(waiting.getLast())
                                 .filter(Effect::isPartial)
                                 .isPresent()
-                        || round.had().differences(round.has()).stream().allMatch(round::changes),
+                        || round.had().differences(round.has()).stream()
+                                .allMatch(node -> round.changes(node) || round.takesAdoptedBack(node)),
                 "4 another value of the leaf-list changes",
                 round.has());
     }

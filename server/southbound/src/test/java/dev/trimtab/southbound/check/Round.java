@@ -66,6 +66,12 @@ record Round(
         return waiting.stream().anyMatch(one -> !one.isImport() && one.changes(node));
     }
 
+    /** Whether the undo of an import changes a node under the policy adopt. Only there is such an undo sent. */
+    boolean takesAdoptedBack(String node) {
+        return setting.policy() == Policy.ADOPT
+                && waiting.stream().anyMatch(one -> one.isImport() && one.undone() != 0 && one.changes(node));
+    }
+
     /** What the previews and plans of the waiting requests have said, and then what this step's results and audit log say. */
     List<Statement> statements() {
         return Stream.concat(waiting.stream().flatMap(one -> one.statements().stream()), reports())
