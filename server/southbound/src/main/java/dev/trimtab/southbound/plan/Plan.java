@@ -177,9 +177,10 @@ public record Plan(
                 });
     }
 
-    /** Whether the plan restores a node that the configuration never had: the device lacks it because of our own change. */
+    /** Whether the plan restores a case of a choice that the configuration lacked: our own change has taken it from the device. */
     public boolean onlyReturns(Path node) {
-        return from().stream().allMatch(one -> Nodes.at(one, node).isEmpty())
+        return to().model().root().descendant(node).filter(schema -> !schema.choices().isEmpty()).isPresent()
+                && from().stream().allMatch(one -> Nodes.at(one, node).isEmpty())
                 && restoration.restored().stream().anyMatch(back -> Nodes.isWithin(back.path(), node));
     }
 
