@@ -170,7 +170,7 @@ public final class Replay {
         return state.policy().adoptsDrift()
                 && ofImport.lineage().isUndo()
                 && edit instanceof Edit.Put
-                && !ofImport.lineage().merged().contains(edit.path())
+                && ofImport.lineage().merged().stream().noneMatch(list -> Nodes.isWithin(list, edit.path()))
                 && !(ofImport.change().model().equals(intended.model().id())
                         && UserOrder.isList(PathResolver.logged(intended.model(), edit.path())));
     }

@@ -90,7 +90,14 @@ public record DeliveryState(
 
     /** A configuration with the imports from this backend that have followed it. Those count as delivered. */
     public TargetSnapshot withImports(TargetSnapshot configuration) {
-        return with(configuration, change -> change.isImportAt(id));
+        return with(configuration, change -> change.isImportAt(id) && !writesBack(change));
+    }
+
+    /** Under the policy adopt, the undo of an import sends the values that return. */
+    private boolean writesBack(LoggedChange ofImport) {
+        return policy.adoptsDrift()
+                && ofImport.lineage().isUndo()
+                && ofImport.edits().stream().anyMatch(Edit.Put.class::isInstance);
     }
 
     public TargetSnapshot withLaterChanges(TargetSnapshot configuration) {

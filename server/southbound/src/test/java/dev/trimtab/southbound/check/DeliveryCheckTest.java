@@ -131,6 +131,8 @@ class DeliveryCheckTest {
             LIST            | CORRECT | false | import, colleague -port[a]/mtu, change -port[a], failed_read, undo 2
             LEAF_LIST       | CORRECT | false | import, colleague -search[.=a], ignored_set, service search[.=s], service search[.=s]
             MANDATORY       | ADOPT | false | change link[a]/kind=u, timed -link[a], colleague link[a]/kind=c, failed_read, cancel
+            RANGES          | ADOPT | false | prior_import, undo 1, refusal, undo 2, value vlan[.=4]
+            RANGES          | ADOPT | false | prior_import, import, refusal, undo 2, exchange
             """)
     void sequenceKeepsTheRules(Shape shape, ConnectionSettings.Drift.Policy policy, boolean isExclusive, String steps) {
         assertThat(new Explorer(shape, new Setting(policy, isExclusive)).story(steps))
