@@ -18,8 +18,8 @@
   <modules>
     <module>test/support</module>
     <module>model-plugins/model-api</module>
-    <module>documents</module>
-    <module>contract</module>
+    <module>yaml-reader</module>
+    <module>rest-types</module>
     <module>connections</module>
     <module>proto</module>
     <module>model-plugins/plugin-host</module>
@@ -70,7 +70,8 @@
     <module>cli</module>
     <module>examples/balancer</module>
     <module>distribution/packager</module>
-    <module>test/fixtures</module>
+    <module>demo</module>
+    <module>test/product</module>
     <module>test/architecture</module>
     <module>test/models</module>
     <module>test/sequences</module>

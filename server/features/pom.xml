@@ -80,7 +80,7 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- A feature's commands and product tests are formatted here, and compiled in the modules cli and test/fixtures. -->
+        <!-- A feature's commands and product tests are formatted here, and compiled in the modules cli and test/product. -->
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
         <configuration>

@@ -33,7 +33,7 @@ done
 
 mkdir -p server/app/{src/test/java,target}
 echo '<modules><module>server/app</module></modules>' >pom.xml
-cp "$home/documents/target/test-class-path" server/app/target
+cp "$home/yaml-reader/target/test-class-path" server/app/target
 cat >server/app/src/test/java/SampleTest.java <<'JAVA'
 import dev.trimtab.testing.Needs;
 import org.junit.jupiter.api.*;
@@ -62,7 +62,7 @@ compile() { "$JAVA_HOME/bin/javac" -J-XX:TieredStopAtLevel=1 -cp "$(<server/app/
 compile server/app server/app/src/test/java/SampleTest.java
 compile test/conformance Apart.java
 cp server/app/target/test-class-path test/conformance/target
-cp -R test/conformance test/fixtures
+cp -R test/conformance test/product
 
 fail() {
     cat output calls

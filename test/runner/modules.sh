@@ -11,18 +11,18 @@ any_tests='any() | none()'
 modules() {
     local module
     for module in $({
-        printf '%s\n' test/{fixtures,conformance} server/{app,api,core,southbound,store,engine} test/{compatibility,models,sequences} adapters/{lifecycle,sd-core}
+        printf '%s\n' test/{product,conformance} server/{app,api,core,southbound,store,engine} test/{compatibility,models,sequences} adapters/{lifecycle,sd-core}
         sed -n 's|.*<module>\(.*\)</module>.*|\1|p' pom.xml
     } | awk '!seen[$0]++'); do
         [ ! -d "$module/src/test/java" ] || echo "$module"
     done
 }
 
-# The source files of the tests of the module $1. The features' commands belong to the module cli, their product tests to test/fixtures.
+# The source files of the tests of the module $1. The features' commands belong to the module cli, their product tests to test/product.
 test_sources() {
     find "$1/src/test/java" -name '*.java'
     [ "$1" != cli ] || find server/features -path '*/cli/src/test/java/*.java'
-    [ "$1" != test/fixtures ] || find server/features -path '*/product/src/test/java/*.java'
+    [ "$1" != test/product ] || find server/features -path '*/product/src/test/java/*.java'
 }
 
 # The modules in which a test matches the regular expression $1.

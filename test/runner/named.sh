@@ -43,7 +43,7 @@ require_names() {
 # The tests of these modules start the programs.
 build_for() {
     case $1 in
-        test/fixtures | test/conformance | test/compatibility | test/bench) build ;;
+        test/product | test/conformance | test/compatibility | test/bench) build ;;
         *) build_module "$1" ;;
     esac
 }

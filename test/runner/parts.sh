@@ -41,9 +41,8 @@ fault_tests=(FaultsTest InSyncTest KilledServerTest RestartsTest)
 # The part that has the tests of the module $1. A new module is never left out.
 part_of() {
     case $1 in
-        server/engine | test/models | test/compatibility | test/bench | adapters/netbox) echo "${1#*/}" ;;
+        server/engine | test/product | test/models | test/compatibility | test/bench | adapters/netbox) echo "${1#*/}" ;;
         adapters/*) echo adapters ;;
-        test/fixtures) echo product ;;
         test/conformance) echo clients ;;
         *) echo server ;;
     esac
@@ -60,11 +59,11 @@ run_part() {
     local part=$1 module patterns=()
     case $part in
         netbox)
-            enqueue test_module 'netbox: test/fixtures' test/fixtures "$any_tests" 'dev.trimtab.fixtures.netbox.*'
+            enqueue test_module 'netbox: test/product' test/product "$any_tests" 'dev.trimtab.fixtures.netbox.*'
             enqueue test_module 'netbox: server/features/links' server/features/links "$any_tests" RealNetBoxLinksTest
             ;;
-        boot) enqueue test_module boot test/fixtures "$any_tests" NetworkBootTest ;;
-        routers) enqueue test_module routers test/fixtures "$any_tests" RealRoutersTest ;;
+        boot) enqueue test_module boot test/product "$any_tests" NetworkBootTest ;;
+        routers) enqueue test_module routers test/product "$any_tests" RealRoutersTest ;;
         server) patterns=('!FiveStepsTest' '!RealNetBoxLinksTest') ;;
         delivery-*) enqueue test_with_option "-Dtrimtab.check.only=${part#delivery-}" "$part" server/southbound "$any_tests" FiveStepsTest ;;
         product) patterns=('!dev.trimtab.fixtures.netbox.*' '!NetworkBootTest' '!RealRoutersTest') ;;

@@ -73,7 +73,7 @@ run_integration() {
     [ "$turn" != 3 ] || enqueue_checks browser-short
     if has_turn 3 'the chart and the slowest clients'; then
         enqueue test_module 'slowest clients' test/conformance "$other_tests" "${slow_clients[@]}"
-        enqueue test_module chart test/fixtures "$other_tests" "$chart"
+        enqueue test_module chart test/product "$other_tests" "$chart"
         enqueue_checks ansible-sanity
     else
         enqueue test_with_option -Dtrimtab.tutorial=network-device 'one tutorial' test/conformance "$other_tests" TutorialsTest

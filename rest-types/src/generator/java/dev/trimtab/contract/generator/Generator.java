@@ -51,8 +51,8 @@ final class Generator {
         }
         types.records().forEach(record -> add(record.fragment(), record.name(), record.text(), sources));
         String folder = PACKAGE.replace('.', '/');
-        write(sources, root.resolve("contract/target/generated-sources/contract/" + folder));
-        write(resources, root.resolve("contract/target/generated-resources/" + folder));
+        write(sources, root.resolve("rest-types/target/generated-sources/contract/" + folder));
+        write(resources, root.resolve("rest-types/target/generated-resources/" + folder));
     }
 
     private static void add(Fragment fragment, String name, String text, Map<String, String> sources) {

@@ -24,7 +24,7 @@ class SecurityPageTest {
                 .map(match -> match.group(1) + ".java")
                 .toList();
         Set<String> existing = new HashSet<>();
-        for (String folder : List.of("server", "test/conformance", "test/fixtures")) {
+        for (String folder : List.of("server", "test/conformance", "test/product")) {
             collect(HOME.resolve(folder), existing);
         }
 
