@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Tests `./trimtab test` and .ci/run on a copy with one small module, in which Maven and every check are stubs. Needs a build.
+# Tests `./trimtab test` and .ci/run on a copy with small modules, in which Maven and every check are stubs. Needs a build.
 set -euo pipefail
 home=$(cd "$(dirname "$(readlink -f "$0")")/../.." && pwd)
 work=$(mktemp -d)
@@ -97,6 +97,23 @@ printed 'takes up to'
 ! grep -q noise output || fail 'the output of a test is printed'
 expect 0 '^2 passed' ./trimtab test --quick
 called 0 '^mvnw|demo'
+
+# Modules that share a JVM run all their tests there, and only their own when they are named.
+cp pom.xml one-module.xml
+for module in first second; do
+    mkdir -p "adapters/$module/"{src/test/java,target}
+    cp server/app/target/test-class-path "adapters/$module/target"
+    echo "<module>adapters/$module</module>" >>pom.xml
+done
+cp -R server/app/target/test-classes adapters/first/target
+echo 'class SecondTest { @org.junit.jupiter.api.Test void usual() { assert System.getenv("SECOND") == null; } }' >adapters/second/src/test/java/SecondTest.java
+compile adapters/second adapters/second/src/test/java/SecondTest.java
+expect 1 '^3 passed, 1 failed' SECOND=1 ./trimtab test --quick
+printed '^FAILED  *adapters .* 1 passed, 1 failed$'
+printed 'repeat it with: ./trimtab test SecondTest#usual$'
+expect 0 '^1 passed' ./trimtab test second
+rm -r adapters
+mv one-module.xml pom.xml
 
 # A long check is not silent.
 expect 0 '^1 passed' PROGRESS_SECONDS=1 ./trimtab test references

@@ -21,9 +21,9 @@ test_usage() {
     cat <<'EOF'
 Usage: trimtab test [--quick | --all | --rest | --thorough] [NAME...] [-DPROPERTY=VALUE...]
 
-Runs the tests that need no other program, the demo and one kill of a server. The last line counts them.
+Runs each module's cheaper tests, the demo and one kill of a server. The last line counts them.
   --quick      Leaves out the demo, the kill and other slow tests.
-  --all        Adds rare cases, the linters, other people's programs, the browser, the packages, earlier
+  --all        Adds costly tests, the linters, other people's programs, the browser, the packages, earlier
                releases, and the kills and faults of servers and clusters.
   --rest       Runs only what --all adds, after a run without options.
   --turn HASH  With --all or --rest: of the slowest parts, runs those whose turn it is at this commit.

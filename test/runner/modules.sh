@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2034,SC2154
-# Runs the Java tests, each module in one JVM, on the class path that the build has noted. Needs results.sh.
+# Runs the Java tests of one or more modules in one JVM, on the class paths that the build has noted. Needs results.sh.
 
 # Tag expressions of JUnit; docs/contributing/run-the-tests.md says what the tags mean.
 usual_tests='!(integration | rare | corpora | thorough)'
@@ -11,7 +11,8 @@ any_tests='any() | none()'
 modules() {
     local module
     for module in $({
-        printf '%s\n' test/{product,conformance} server/{app,api,core,southbound,store,engine} test/{compatibility,models,sequences} adapters/{lifecycle,sd-core}
+        printf '%s\n' test/{product,conformance} server/{app,api,core,southbound} adapters/sd-core server/{store,engine} test/{compatibility,models,sequences} \
+            adapters/lifecycle
         sed -n 's|.*<module>\(.*\)</module>.*|\1|p' pom.xml
     } | awk '!seen[$0]++'); do
         [ ! -d "$module/src/test/java" ] || echo "$module"
@@ -33,30 +34,51 @@ modules_with() {
     done
 }
 
+# The name of the JVM that runs the usual tests of the module $1. Modules that load the same classes share one, and so warm it up once.
+jvm_of() {
+    case $1 in
+        server/api | server/features/*) echo 'server/api and server/features' ;;
+        server/app | server/store | server/engine) echo "$1" ;; # they have options of their own
+        server/* | workflow) echo 'the rest of server, and workflow' ;;
+        adapters/*) echo adapters ;;
+        *) echo "$1" ;;
+    esac
+}
+
+# The class path of the tests of the modules $@.
+class_path() {
+    local module
+    {
+        for module in "$@"; do printf '%s\n' "$home/$module/target/"{test-classes,classes}; done
+        for module in "$@"; do printf '%s\n' "$(<"$module/target/test-class-path")"; done
+    } | tr : '\n' | awk 'NF && !seen[$0]++' | paste -s -d : -
+}
+
 in_folder() { cd "$1" && exec "${@:2}"; }
 
-# test_module NAME MODULE TAGS [PATTERN...]: the patterns are those of dev.trimtab.testing.run.Selection.
+# test_module NAME MODULES TAGS [PATTERN...]: the patterns are those of dev.trimtab.testing.run.Selection.
+# MODULES has spaces between them. The first is the working directory.
 test_module() {
-    local name=$1 module=$2 files begun=$SECONDS counts outcome=ok tuning=()
+    local name=$1 module=${2%% *} together files begun=$SECONDS counts outcome=ok tuning=()
     local optimising=(-XX:TieredStopAtLevel=4 -XX:MaxInlineLevel=4 -XX:FreqInlineSize=60 -XX:InlineSmallCode=600)
     case $module in
         # They compute long. With the usual inlining, compiling would take as long as their tests.
         server/engine | test/models) tuning=("${optimising[@]}") ;;
-        server/southbound) [ "$3" = "$usual_tests" ] || [ "$3" = "$quick_tests" ] || tuning=("${optimising[@]}") ;; # the exhaustive check
+        server/southbound) tuning=("${optimising[@]}") ;; # the exhaustive check
         # They have clusters in their JVM, whose leaders would not survive a full collection.
         server/app | server/store | test/compatibility) tuning=(-XX:-UseParallelGC -XX:+UseG1GC) ;;
     esac
+    read -r -a together <<<"$2"
     files=$(files_of "$name")
     : >"$files.tsv"
     echo "$name" >"$files.running"
     timed "$name" in_folder "$module" "$java" "@$distribution/server.options" "@$home/test/runner/"{short-lived,jvm}.options "-Dtrimtab.home=$home" \
         "-Dtrimtab.corpora=$home/../shared/corpora" "-Dtrimtab.repeat=$repeat" "${tuning[@]}" "${java_options[@]}" \
-        -cp "$home/$module/target/test-classes:$home/$module/target/classes:$(<"$module/target/test-class-path")" \
-        dev.trimtab.testing.run.Main "$home/$files.tsv" "${@:3}" </dev/null 2>"$files.log"
+        -cp "$(class_path "${together[@]}")" dev.trimtab.testing.run.Main "$home/$files.tsv" "${@:3}" </dev/null 2>"$files.log"
     rm "$files.running"
     if ! grep -qx end "$files.tsv"; then
         printf 'failed\t%s\n' "$name" >>"$files.tsv"
-        report_failure "$name: its JVM ended before its tests, and the rest of them did not run" "$files.log" "$module"
+        report_failure "$name: its JVM ended before its tests, and the rest of them did not run" "$files.log" "$2"
     fi
     [ "$(<"$files.tsv")" != end ] || return 0 # none of its tests is selected
     counts=$(count "$files.tsv") || outcome=FAILED

@@ -26,11 +26,18 @@ check_packages() { run_check archive && run_check packages; }
 
 # The tests of the other modules with the tags $1, and the checks $2....
 run_modules() {
-    local module
+    local module jvm index jvms=() members=()
     build
-    enqueue_checks "${@:2}"
     for module in $(modules); do
-        is_one_of "$module" "${rest_modules[@]}" || enqueue test_module "$module" "$module" "$1"
+        ! is_one_of "$module" "${rest_modules[@]}" || continue
+        jvm=$(jvm_of "$module")
+        index=$(index_of "$jvm" "${jvms[@]}") || index=${#jvms[@]}
+        jvms[index]=$jvm
+        members[index]=${members[index]:+${members[index]} }$module
+    done
+    enqueue_checks "${@:2}"
+    for index in "${!jvms[@]}"; do
+        enqueue test_module "${jvms[index]}" "${members[index]}" "$1"
     done
     run_queue
 }

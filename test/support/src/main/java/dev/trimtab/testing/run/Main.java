@@ -2,12 +2,16 @@ package dev.trimtab.testing.run;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.LauncherDiscoveryRequest;
 import org.junit.platform.launcher.TagFilter;
@@ -15,7 +19,7 @@ import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 
 /**
- * Runs the tests of the module in the current folder: {@code Main RESULTS TAGS [PATTERN...]}.
+ * Runs the tests in each folder {@code test-classes} of the class path, in its order: {@code Main RESULTS TAGS [PATTERN...]}.
  *
  * <p>RESULTS is the file for {@link Results}, TAGS a tag expression of JUnit, and the patterns are a {@link Selection}. Only failures go
  * to the standard output. What the tests print goes to the standard error.
@@ -28,7 +32,7 @@ public final class Main {
         System.setOut(System.err);
         var selection = new Selection(List.of(arguments).subList(2, arguments.length));
         LauncherDiscoveryRequest request = LauncherDiscoveryRequestBuilder.request()
-                .selectors(DiscoverySelectors.selectClasspathRoots(Set.of(Path.of("target/test-classes"))))
+                .selectors(DiscoverySelectors.selectClasspathRoots(testFolders()))
                 .filters(selection.classes(), selection.methods(), TagFilter.includeTags(arguments[1]))
                 .build();
         String repeat = System.getProperty("trimtab.repeat", "./trimtab test");
@@ -40,5 +44,12 @@ public final class Main {
             session.getLauncher().execute(request, new Results(file), failures, watchdog);
         }
         System.exit(0); // a test may have left threads
+    }
+
+    private static Set<Path> testFolders() {
+        return Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
+                .map(Path::of)
+                .filter(entry -> entry.endsWith("test-classes"))
+                .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 }

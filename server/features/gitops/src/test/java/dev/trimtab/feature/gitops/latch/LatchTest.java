@@ -116,8 +116,8 @@ final class LatchTest {
                         "`magnitude`",
                         policy(new Rounding(new Rounding.Magnitude(), Rounding.Direction.UP), 10, 300, 900)));
 
-        assertThat(Files.readString(
-                        java.nio.file.Path.of("../../../docs/adr/0069-one-controller-for-each-repository.md")))
+        assertThat(Files.readString(java.nio.file.Path.of(
+                        System.getProperty("trimtab.home"), "docs/adr/0069-one-controller-for-each-repository.md")))
                 .contains(table);
     }
 
