@@ -30,10 +30,12 @@ import java.util.jar.JarOutputStream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Actions that adapters implement, and who may call them under the policy that every server has. */
+@Tag("rare")
 public class AdapterActionsTest {
     private static final String YANG = """
             module plant {

@@ -7,10 +7,12 @@ import dev.trimtab.testing.VendorModel;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A model that is added to a server on a Raft log on disk. */
+@Tag("rare")
 class AddedModelTest {
     private static final String LAMP = "/api/v1/models/lamp/1.0.0";
     private static final String TEXT = """

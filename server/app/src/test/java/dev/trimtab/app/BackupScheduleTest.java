@@ -17,10 +17,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The backups that a server takes by itself. */
+@Tag("rare")
 class BackupScheduleTest {
     private static final String STATE = "/system/v1.0.x/system/system/backups";
     private static final String ACME = "/system/v1.0.x/system/system/targets/target/acme";

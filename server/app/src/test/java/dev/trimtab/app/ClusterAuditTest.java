@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The audit log and the numbers of a cluster that loses nodes. */
-@Tag("slow")
+@Tag("rare")
 class ClusterAuditTest {
     @TempDir
     private Path folder;

@@ -29,11 +29,13 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** REST with a certificate, in both versions of HTTP. A client of HTTP/2 sends all its requests over one connection. */
+@Tag("rare")
 class HttpsTest {
     private static final Pattern PASSWORD = Pattern.compile("user admin has the password (\\S+)");
 

@@ -12,12 +12,14 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A target of Aether 2.1 at its URLs of 2.0. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("rare")
 class OtherVersionTest {
     private static final String SYSTEM = "/system/v1.0.x/system/system/";
     private static final String NEW = "/aether/v2.1.x/acme";

@@ -26,11 +26,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.yaml.snakeyaml.Yaml;
 
 /** The model {@code provisioning} on a whole server: allocation through each edge, and the references of the other built-in models. */
+@Tag("rare")
 final class ProvisioningTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Path HOME = Path.of("../..");

@@ -32,6 +32,7 @@ import java.util.stream.Stream;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,6 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 /** Credentials in the store are written over every edge, and not even an administrator reads them back. */
+@Tag("rare")
 class StoredCredentialsTest {
     private static final String LIST = "/system/credentials/credential";
     private static final String SYSTEM = "/api/v1/targets/system";

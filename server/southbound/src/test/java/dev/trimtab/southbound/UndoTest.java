@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /** An undo gives back what the device had. */
+@Tag("rare")
 class UndoTest {
     private final ConfiguredRouter router = new ConfiguredRouter("report");
     private final NormalizedNode original = router.device().root().orElseThrow();

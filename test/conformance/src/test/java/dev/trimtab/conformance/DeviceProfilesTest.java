@@ -33,6 +33,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,6 +42,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each profile against a simulator with the habits of its devices. */
+@Tag("rare")
 class DeviceProfilesTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final String RULE = "/system/v1.0.x/system/system/alarms/compliance-rule/ports";

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The actions {@code reboot} and {@code ping}, at a simulated device. {@link LemmingTest} has them at one that others wrote. */
-@Tag("slow")
+@Tag("rare")
 class GnoiTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final String SYSTEM = "/system/v1.0.x/system/system";

@@ -15,10 +15,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.eclipse.jgit.api.errors.GitAPIException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The adapter {@code git} among the files of others. Each entry is a shelf. */
+@Tag("rare")
 class GitOwnershipTest {
     @Test
     void nothingIsDestroyedByAccident(@TempDir java.nio.file.Path folder) throws IOException, GitAPIException {

@@ -21,12 +21,14 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The method {@code fleet} against simulated clusters, and what is common to all methods. */
+@Tag("rare")
 final class FleetDeploymentTest {
     private static final String VALUE = "/bundle[name=hello]/release[name=hello]/value[path=a]";
     private static final String NO_GLOBAL = "- at '': additional properties 'global' not allowed";

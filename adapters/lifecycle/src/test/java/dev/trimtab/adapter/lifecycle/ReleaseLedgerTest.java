@@ -14,10 +14,12 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The adapter's storage after an upgrade and after a restore, with Fleet. */
+@Tag("rare")
 final class ReleaseLedgerTest {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 

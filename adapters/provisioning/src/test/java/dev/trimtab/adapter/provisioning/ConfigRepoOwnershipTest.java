@@ -25,12 +25,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The adapter {@code config-repo} among the files of others. Each entry is a site with a cluster that OnRamp installs. */
+@Tag("rare")
 final class ConfigRepoOwnershipTest implements Subject {
     private static final LoadedModel MODEL = AdapterModel.load(new ProvisioningPlugin().describe());
 

@@ -19,6 +19,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Two enterprises with two sites each change one core at random. After each change, every device gets what the model means, or the change
  * was refused, or the accounting names that very difference.
  */
+@Tag("rare")
 class AppliedIsTrueTest extends PhoneFixture {
     private static final int STEPS = 30;
     private static final List<Packet> PROBES = Stream.of(

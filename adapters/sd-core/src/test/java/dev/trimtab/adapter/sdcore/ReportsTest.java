@@ -20,10 +20,12 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the adapter tells of the subscribers of a core, which asks for a login. */
+@Tag("rare")
 class ReportsTest {
     private static final Duration SOON = Duration.ofMillis(50);
     private static final SdCoreSettings SETTINGS =

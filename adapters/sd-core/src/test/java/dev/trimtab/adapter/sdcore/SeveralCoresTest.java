@@ -21,10 +21,12 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An enterprise with a site at each of two cores, of which one gives trouble. */
+@Tag("rare")
 class SeveralCoresTest {
     private static final TargetId ACME = new TargetId("acme");
     private static final String BERLIN = "/onf-site:site/0";

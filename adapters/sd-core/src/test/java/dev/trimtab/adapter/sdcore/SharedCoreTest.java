@@ -18,10 +18,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a core and a user plane keep only once, a slow core, and a target that leaves its core. */
+@Tag("rare")
 class SharedCoreTest {
     private static final TargetId ACME = new TargetId("acme");
     private static final TargetId OTHER = new TargetId("other");

@@ -14,11 +14,13 @@ import dev.trimtab.fixtures.sdcore.Kind;
 import dev.trimtab.fixtures.sdcore.SimulatedSdCore;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("rare")
 class SimKeysAtTheCoreTest extends KeysFixture {
 
     @Test

@@ -18,10 +18,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the adapter tells of the cores behind an enterprise with two sites. */
+@Tag("rare")
 class SystemsTest {
     private static final Duration SOON = Duration.ofMillis(50);
     private static final SdCoreSettings SETTINGS =

@@ -30,12 +30,14 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How much of the record is kept, and how long. */
+@Tag("rare")
 class AuditLogTest {
     private static final Principal OLGA = new Principal("olga", Set.of("administrator"), "password");
     private static final int MIB = 1 << 20;

@@ -27,8 +27,10 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("rare")
 class ProviderTokensTest {
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
 

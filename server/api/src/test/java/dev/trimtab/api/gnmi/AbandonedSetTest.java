@@ -17,9 +17,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A Set whose client has stopped waiting before its turn came changes nothing. */
+@Tag("rare")
 class AbandonedSetTest {
     private final CountDownLatch released = new CountDownLatch(1);
     private GnmiFixture fixture;

@@ -18,9 +18,11 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Requests with bytes changed at random: each is answered, or refused with a code that says why. */
+@Tag("rare")
 class FuzzTest extends GnmiTest {
     private static final int REQUESTS = 4000;
     private static final Set<Code> DEFECTS = Set.of(Code.UNKNOWN, Code.INTERNAL);

@@ -21,12 +21,14 @@ import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Bytes that are no message, and what those may cost who have not said who they are. */
+@Tag("rare")
 class MalformedMessagesTest extends GnmiTest {
     /** A field that is longer than what follows. */
     private static final byte[] BROKEN = {0x0a, 0x7f, 1};

@@ -34,6 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** TLS as the gNMI port has it. The server has no service, so UNIMPLEMENTED says that a call came through. */
+@Tag("rare")
 class TransportTest {
     private static final int TLS_ALERT = 21;
 

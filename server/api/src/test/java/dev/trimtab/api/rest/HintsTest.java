@@ -21,10 +21,12 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** How people see models: the hints that a model brings along, and those that are configured. */
+@Tag("rare")
 final class HintsTest {
     private static final String SCHEMA = "/api/v1/models/aether/2.1.0/schema?path=";
     private static final String HINTS = "/api/v1/targets/system/data?path=/system/hints/hint";

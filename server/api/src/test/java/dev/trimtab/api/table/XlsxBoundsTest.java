@@ -11,8 +11,10 @@ import java.util.Map;
 import java.util.concurrent.atomic.LongAccumulator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("rare")
 class XlsxBoundsTest {
     private static final String LONGEST = "x".repeat(32_767);
     private static final String FIRST_STRING = "<row><c t='s'><v>1</v></c></row>";

@@ -19,10 +19,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.Yaml;
 
 /** The included workflow {@code device-onboarding}, with many SIMs and several sites. */
+@Tag("rare")
 final class OnboardingTest {
     private static final long IMSI = 208930100000001L;
     private static final String CARDS_IN_DEVICES = "/site[site-id=*]/device[device-id=*]/sim-card";

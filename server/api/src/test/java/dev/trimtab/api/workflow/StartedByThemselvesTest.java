@@ -25,9 +25,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What could keep a workflow from being started and carried out once. */
+@Tag("rare")
 final class StartedByThemselvesTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String NOTE = """

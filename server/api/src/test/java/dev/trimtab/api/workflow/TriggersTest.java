@@ -32,9 +32,11 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What starts workflows without anybody asking. */
+@Tag("rare")
 final class TriggersTest {
     private static final String UNKNOWN = "/site[site-id=rome]/unknown-subscriber[imsi=";
 

@@ -20,12 +20,14 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Instances that wait for changes, for each other, and for people. */
+@Tag("rare")
 final class WaitingTest {
     private final Configured server = new Configured();
     private final Workflows workflows = server.engine(server.store);

@@ -44,10 +44,12 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.eclipse.jgit.api.Git;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What forms ask the server before anything is committed: connection tests, previews of dials, free values and nodes. */
+@Tag("rare")
 final class FormSupportTest {
 
     private static final String NONE = "{'operations': []}";

@@ -19,9 +19,11 @@ import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Violation;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Models that are added and removed while the service runs, as the configuration of the target {@code system}. */
+@Tag("rare")
 class AddedModelsTest {
     private static final ModelId LAMP = new ModelId("lamp", "1.0.0");
     private static final String TEXT = "module lamp { namespace 'urn:lamp'; prefix l; leaf watts { type uint8; } }";

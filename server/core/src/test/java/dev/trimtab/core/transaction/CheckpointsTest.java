@@ -27,10 +27,12 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** That a restart from a checkpoint leads to the same as the whole log is looked at by each restart of {@link TestServer}. */
+@Tag("rare")
 class CheckpointsTest {
     private static final TargetId SHOP = new TargetId("shop");
     private static final int EVERY = 20;

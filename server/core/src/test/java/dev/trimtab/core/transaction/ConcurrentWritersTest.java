@@ -1,9 +1,11 @@
 package dev.trimtab.core.transaction;
 
 import dev.trimtab.core.log.ConfigStore;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("rare")
 class ConcurrentWritersTest {
     private static final int CHANGES = 60;
 

@@ -15,11 +15,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What data may be, tried through the way that every change takes. */
+@Tag("rare")
 class DataRowsTest {
 
     @DisplayName("YV-13, YV-15, YV-21: entries and cases that exclude one another are refused in one document")

@@ -32,12 +32,14 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A large model delays only its own targets. The test decides when it is loaded, so nothing depends on how long that takes. */
+@Tag("rare")
 class LargeModelsTest {
     private static final TargetId SHOP = new TargetId("shop");
     private static final TargetId ROUTER = new TargetId("router");

@@ -16,11 +16,13 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The order of entries and values, tried through the way that every change takes and after a restart. */
+@Tag("rare")
 class OrderTest {
     private static final int KEYS = 8;
     private static final int CHANGES = 60;

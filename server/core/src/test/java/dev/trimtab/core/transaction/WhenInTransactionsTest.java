@@ -10,11 +10,13 @@ import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Violation;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What becomes of data whose condition a transaction makes untrue. */
+@Tag("rare")
 class WhenInTransactionsTest {
 
     /** A condition on mode on each kind of statement, the data under it, and what is left when the mode changes. */

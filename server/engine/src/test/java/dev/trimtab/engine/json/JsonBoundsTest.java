@@ -26,6 +26,7 @@ import java.util.HexFormat;
 import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.opendaylight.yangtools.yang.data.api.schema.MapNode;
 
 /** What hostile JSON meets: every bound, with its neighbour that passes. */
+@Tag("rare")
 class JsonBoundsTest {
     private static final int MILLION = 1_000_000;
     private static final int CUT_AT_EVERY_OCTET_MAX = 10_000;

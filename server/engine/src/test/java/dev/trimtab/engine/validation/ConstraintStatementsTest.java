@@ -7,6 +7,7 @@ import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.ModelLoadException;
 import dev.trimtab.testing.Scale;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -17,6 +18,7 @@ import org.opendaylight.yangtools.yang.data.tree.api.DataTreeModification;
 import org.opendaylight.yangtools.yang.data.tree.api.DataValidationFailedException;
 
 /** The statements of {@code trimtab-constraints} in any model. */
+@Tag("rare")
 class ConstraintStatementsTest {
     private static final String IMPORT = "import trimtab-constraints { prefix tc; } ";
 

@@ -13,6 +13,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,6 +31,7 @@ import org.opendaylight.yangtools.yang.data.tree.api.DataTreeModification;
 import org.opendaylight.yangtools.yang.data.tree.api.DataValidationFailedException;
 
 /** The invariant of the package: the incremental answer is the full one, less the violations that were there before. */
+@Tag("rare")
 class IncrementalValidationTest {
     private static final int EDITS = Scale.of(600, 3000);
     private static final LoadedModel MODEL = Models.resource("rules");

@@ -11,6 +11,7 @@ import dev.trimtab.model.Violation;
 import java.nio.charset.StandardCharsets;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
@@ -21,6 +22,7 @@ import org.opendaylight.yangtools.yang.data.tree.api.DataTreeModification;
 import org.opendaylight.yangtools.yang.data.tree.api.DataValidationFailedException;
 
 /** A rule that reads entries by key is evaluated again when one of them changes, however many it asks for. */
+@Tag("rare")
 class KeyedReadingsTest {
     private static final int EDITS = 3000;
     private static final LoadedModel MODEL = Models.inline("""

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
@@ -26,6 +27,7 @@ import org.opendaylight.yangtools.yang.data.tree.api.DataTreeModification;
 import org.opendaylight.yangtools.yang.data.tree.api.DataValidationFailedException;
 
 /** What an expression is said to read is all that it reads: where a change alters its value, it is evaluated again. */
+@Tag("rare")
 class ReadsTest {
     private static final int EXPRESSIONS = 150;
     private static final int EDITS = 400;

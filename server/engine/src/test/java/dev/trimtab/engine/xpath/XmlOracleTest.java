@@ -12,10 +12,12 @@ import java.util.stream.Stream;
 import javax.xml.parsers.ParserConfigurationException;
 import javax.xml.xpath.XPathExpressionException;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What XPath 1.0 says without YANG: every value is the one that the JDK's evaluator gives on the same tree as XML. */
+@Tag("rare")
 class XmlOracleTest {
     private static final int EXPRESSIONS = Scale.of(800, 4000);
     private static final Document DOCUMENT = Document.of("""

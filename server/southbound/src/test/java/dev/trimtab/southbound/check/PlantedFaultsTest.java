@@ -2,10 +2,12 @@ package dev.trimtab.southbound.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Shows that the check of delivery can fail. Each search ends at its first finding. */
+@Tag("rare")
 class PlantedFaultsTest {
     @ParameterizedTest
     @MethodSource("dev.trimtab.southbound.check.PlantedFault#all")

@@ -20,9 +20,11 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("rare")
 class ScheduledBackupsTest {
     private static final Instant NOON = Instant.parse("2026-11-21T12:00:00Z");
     private static final Authorizer ALLOW = (_, _, _) -> PolicyDecision.EVERYTHING;

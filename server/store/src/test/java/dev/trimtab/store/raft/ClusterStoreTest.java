@@ -32,10 +32,12 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The contract of every store, on the leader of a cluster; and what only a cluster's store does. */
+@Tag("rare")
 class ClusterStoreTest implements ConfigStoreContract {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /** Three members without services, in the states that Ratis does not leave by itself. */
-@Tag("slow")
+@Tag("rare")
 class RaftMemberTest {
     private final List<Node> nodes = new ArrayList<>();
 

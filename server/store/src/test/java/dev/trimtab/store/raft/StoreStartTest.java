@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What stops a start, what is said, and that nothing is made worse. */
+@Tag("rare")
 class StoreStartTest {
     private static final int ENTRIES = 10;
 

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tries every sequence of steps up to a length, and has the {@link Judge} look at each. The search is breadth-first and merges equal
  * states, so each breach is shown with its shortest sequence.
  */
+@Tag("rare")
 class EverySequenceTest {
     /** The steps of the user and the server. The undos are added to them. */
     private static final List<Step> ACTIONS = List.of(

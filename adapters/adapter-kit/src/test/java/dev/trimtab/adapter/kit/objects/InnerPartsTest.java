@@ -17,10 +17,12 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("rare")
 class InnerPartsTest {
     private static final ObjectKind LAMP = new ObjectKind(1, "lamp", true);
     private static final URI HUB = URI.create("http://hub");

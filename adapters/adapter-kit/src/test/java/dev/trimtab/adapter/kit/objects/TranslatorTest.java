@@ -14,9 +14,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A translator that goes from one configuration to the next must come to the same as a new one. */
+@Tag("rare")
 class TranslatorTest {
     private static final ObjectKind LAMP = new ObjectKind(1, "lamp", true);
 

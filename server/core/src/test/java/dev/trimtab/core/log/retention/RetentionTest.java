@@ -34,9 +34,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("rare")
 class RetentionTest {
     private static final TargetId SHOP = new TargetId("shop");
     private static final Instant NOON = Instant.parse("2026-11-21T12:00:00Z");

@@ -25,11 +25,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Random histories from fixed seeds. */
+@Tag("rare")
 class PropertiesTest {
     private static final Operation[] BY_HAND = {
         put("core", "/", "{'vlan':[{'id':1,'kind':'service','host':[{'name':'h0'}]}],'acl':[{'name':'first'}]}"),

@@ -45,12 +45,14 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** One tenant cannot stop the device {@code core}, which refuses the number 666. */
+@Tag("rare")
 class TenantIsolationTest {
     private static final TargetId CORE = new TargetId("core");
     private static final Duration LONG = Duration.ofSeconds(20);

@@ -21,8 +21,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("rare")
 final class KeyErasureTest extends SimsFixture {
 
     private static final String CARD = SITE + "/sim-card/" + FIRST;

@@ -47,10 +47,12 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** After an erasure, no file but the Raft log has the secret, even decrypted. */
+@Tag("rare")
 class ErasureTest {
 
     private static final TargetId SAFE = new TargetId("safe");
