@@ -867,9 +867,10 @@
           <version>3.5.0</version>
         </plugin>
         <plugin>
+          <!-- Since 3.4 it leaves an equal file alone. Generators write theirs at every build, and a newer jar has all its users compiled. -->
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.4.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
