@@ -192,7 +192,7 @@ expect 0 cluster-10 ./trimtab test --help
 
 # A program that a test of CI needs is installed for it. Otherwise the test passes only where somebody has installed that by hand.
 needed=$(cd "$home" && find . \( -name target -o -name node_modules \) -prune -o -name '*Test.java' -exec grep -L '"thorough"' {} + |
-    xargs cat | tr -d '\n' | grep -oE '@Needs\( *(value = )?(\{[^}]*\}|"[^"]*")' | grep -oE '"[^"]*"' | tr -d '"' | sort -u)
+    tr '\n' '\0' | xargs -0 cat | tr -d '\n' | grep -oE '@Needs\( *(value = )?(\{[^}]*\}|"[^"]*")' | grep -oE '"[^"]*"' | tr -d '"' | sort -u)
 for program in $needed; do
     grep -qE "^programs=.*[( ]${program}[ )]" test/runner/checks.sh || fail "a test needs $program, which test/runner/checks.sh does not install"
 done
