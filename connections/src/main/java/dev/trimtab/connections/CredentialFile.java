@@ -1,6 +1,5 @@
 package dev.trimtab.connections;
 
-import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -8,6 +7,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 
 /** The content of one file with a secret or with certificates. Its methods throw {@link CredentialsException}. */
 public final class CredentialFile {

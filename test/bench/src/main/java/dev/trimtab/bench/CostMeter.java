@@ -49,9 +49,7 @@ final class CostMeter implements AutoCloseable {
         long bytes = allocatedBytes();
         Duration time = processorTime();
         double calls = (double) load.getAsLong();
-        return new Cost(
-                processorTime().minus(time).toNanos() / 1e3 / calls,
-                (allocatedBytes() - bytes) / calls);
+        return new Cost(processorTime().minus(time).toNanos() / 1e3 / calls, (allocatedBytes() - bytes) / calls);
     }
 
     /** Since the start of the process. */

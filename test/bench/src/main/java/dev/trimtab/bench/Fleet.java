@@ -92,8 +92,7 @@ final class Fleet implements AutoCloseable {
     /** The member of a target's entry that connects it. The proxy's name may be empty. */
     String connection(boolean hasTelemetry, String proxy) {
         return """
-            "connection":{"address":"127.0.0.1","port":%d,"credentials":"fleet","telemetry":%b%s}""".formatted(
-                process.port(), hasTelemetry, proxy.isEmpty() ? "" : ",\"proxy\":\"" + proxy + '"');
+            "connection":{"address":"127.0.0.1","port":%d,"credentials":"fleet","telemetry":%b%s}""".formatted(process.port(), hasTelemetry, proxy.isEmpty() ? "" : ",\"proxy\":\"" + proxy + '"');
     }
 
     void setOfAll(Client server, IntFunction<String> members) {

@@ -157,7 +157,14 @@ final class FleetBench {
             await(() -> fleet.counts().reads() >= reads + fleet.size() && isInSync(fleet, rest));
             inSync = secondsSince(start);
         }
-        return List.of(row("restart.in-sync", fleet, inSync, "s", "a plain client", fleet.plainClient().read(), 4));
+        return List.of(row(
+                "restart.in-sync",
+                fleet,
+                inSync,
+                "s",
+                "a plain client",
+                fleet.plainClient().read(),
+                4));
     }
 
     /** One more value in a leaf-list of each device, beside one leaf of each. Then one value less in a full trunk, beside one with ten. */

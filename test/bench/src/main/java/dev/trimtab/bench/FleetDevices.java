@@ -1,10 +1,5 @@
 package dev.trimtab.bench;
 
-import io.grpc.ServerInterceptors;
-import io.grpc.ServerInterceptor;
-import io.grpc.ServerCallHandler;
-import io.grpc.ServerCall;
-import io.grpc.Metadata;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.ByteString;
@@ -21,7 +16,12 @@ import dev.trimtab.proto.gnmi.SubscribeResponse;
 import dev.trimtab.proto.gnmi.Update;
 import dev.trimtab.proto.gnmi.gNMIGrpc;
 import io.grpc.Attributes;
+import io.grpc.Metadata;
 import io.grpc.Server;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import io.grpc.ServerInterceptors;
 import io.grpc.ServerTransportFilter;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
@@ -91,7 +91,7 @@ public final class FleetDevices extends gNMIGrpc.gNMIImplBase {
                 default -> fleet.edit(line);
             }
             System.out.println(fleet.connections + " " + fleet.writes + " " + fleet.reads + " " + fleet.calls + " "
- + fleet.subscribers.size());
+                    + fleet.subscribers.size());
         }
         server.shutdownNow();
     }

@@ -2,13 +2,13 @@ package dev.trimtab.bench;
 
 import static org.assertj.core.api.SoftAssertions.assertSoftly;
 
-import java.util.function.Consumer;
 import dev.trimtab.fixtures.server.ServerProcess;
 import dev.trimtab.testing.Jars;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -156,7 +156,10 @@ final class FleetBudgetTest {
         }
 
         private long logEntries() {
-            MatchResult found = FSYNCS.matcher(rest.send("GET", "/metrics", "")).results().findFirst().orElseThrow();
+            MatchResult found = FSYNCS.matcher(rest.send("GET", "/metrics", ""))
+                    .results()
+                    .findFirst()
+                    .orElseThrow();
             return Long.parseLong(found.group(1));
         }
 

@@ -1,19 +1,19 @@
 package dev.trimtab.access.credentials;
 
-import java.time.Duration;
-import dev.trimtab.model.Revision;
-import com.google.common.cache.CacheBuilder;
 import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
 import dev.trimtab.connections.CredentialFile;
 import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.connections.Credentials;
 import dev.trimtab.connections.CredentialsException;
 import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.feed.Targets;
+import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;

@@ -157,10 +157,12 @@ public final class RollbackService {
             audit.failed(command, AuditEvent.Action.ROLLBACK, denied, rights.isHidden(command));
             throw denied.asException();
         }
-        rollback.requireNoConflict(store, place -> rights.authorizer()
-                        .decide(principal, Action.READ, place.target())
-                        .access(place.path())
-                != Access.NONE);
+        rollback.requireNoConflict(
+                store,
+                place -> rights.authorizer()
+                                .decide(principal, Action.READ, place.target())
+                                .access(place.path())
+                        != Access.NONE);
         return keepsNewer
                 ? command.withLineages(
                         Map.copyOf(Maps.transformValues(command.lineages(), one -> one.keepingDrift(command.source()))))

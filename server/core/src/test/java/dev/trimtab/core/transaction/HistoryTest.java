@@ -6,7 +6,6 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.PathRule;
 import dev.trimtab.core.authz.PolicyDecision;
@@ -22,6 +21,7 @@ import dev.trimtab.core.log.history.HistoryFilter;
 import dev.trimtab.core.log.history.Transaction;
 import dev.trimtab.core.log.history.TransactionCodec;
 import dev.trimtab.core.port.plugin.Plugins;
+import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;

@@ -90,7 +90,8 @@ record PathPattern(Path original, List<PathElement> elements) {
 
     /** Whether several {@code ...} can lead to one node in more ways than anybody can walk: it is then to be visited once. */
     boolean leadsManyWays() {
-        return original.hasWildcard() && elements.stream().filter(PathPattern::isAnyDepth).count() > 1;
+        return original.hasWildcard()
+                && elements.stream().filter(PathPattern::isAnyDepth).count() > 1;
     }
 
     /** Whether the pattern matches some node that is {@code wanted}. */

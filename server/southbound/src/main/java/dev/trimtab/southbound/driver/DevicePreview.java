@@ -398,7 +398,8 @@ public final class DevicePreview {
                         .filter(Edit.Put.class::isInstance)
                         .map(Edit.Put.class::cast)
                         .filter(put -> !state().policy().adoptsDrift()
-                                || logged.lineage().merged().stream().noneMatch(list -> Nodes.isWithin(list, put.path())))
+                                || logged.lineage().merged().stream()
+                                        .noneMatch(list -> Nodes.isWithin(list, put.path())))
                         .map(put -> state().policy().adoptsDrift()
                                         && UserOrder.isList(PathResolver.logged(present.model(), put.path()))
                                 ? tell(

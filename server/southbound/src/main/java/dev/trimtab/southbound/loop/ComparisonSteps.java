@@ -156,7 +156,9 @@ final class ComparisonSteps {
      * correction. The policy's own correction leads to no comparison: a backend that keeps its value would be corrected without end.
      */
     void confirmed(Plan plan, Verdict verdict) {
-        if (plan.restoration().hasImport() || Verdict.leavesDrift(plan) || verdict.equals(new Verdict.Doubt(Verdict.ROLLED_BACK))) {
+        if (plan.restoration().hasImport()
+                || Verdict.leavesDrift(plan)
+                || verdict.equals(new Verdict.Doubt(Verdict.ROLLED_BACK))) {
             request(Due.LOOK);
         } else if (verdict instanceof Verdict.Doubt) {
             request(Due.CHECK);

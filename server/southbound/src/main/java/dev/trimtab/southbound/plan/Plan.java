@@ -165,8 +165,10 @@ public record Plan(
                                     && !keepsValuesOfOthers(node)
                                     && reaches(node, next.isEmpty());
                         case ABSENT ->
-                            !onlyReturns(node.path()) && Nodes.at(to(), node.path()).stream()
-                                    .anyMatch(wanted -> !Nodes.isEntity(wanted.instance()) || creates(node.path()));
+                            !onlyReturns(node.path())
+                                    && Nodes.at(to(), node.path()).stream()
+                                            .anyMatch(wanted ->
+                                                    !Nodes.isEntity(wanted.instance()) || creates(node.path()));
                         case UNKNOWN ->
                             !node.text().equals(Overwritten.NO_VALUE)
                                     && !next.equals(Optional.of(node.text()))
@@ -179,7 +181,11 @@ public record Plan(
 
     /** Whether the plan restores a case of a choice that the configuration lacked: our own change has taken it from the device. */
     public boolean onlyReturns(Path node) {
-        return to().model().root().descendant(node).filter(schema -> !schema.choices().isEmpty()).isPresent()
+        return to().model()
+                        .root()
+                        .descendant(node)
+                        .filter(schema -> !schema.choices().isEmpty())
+                        .isPresent()
                 && from().stream().allMatch(one -> Nodes.at(one, node).isEmpty())
                 && restoration.restored().stream().anyMatch(back -> Nodes.isWithin(back.path(), node));
     }

@@ -1,6 +1,5 @@
 package dev.trimtab.southbound.state;
 
-import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.runtime.Shares;
@@ -23,6 +22,7 @@ import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.Backend.Reading;
 import dev.trimtab.southbound.backend.ReportListener;
+import dev.trimtab.southbound.diff.Nodes;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

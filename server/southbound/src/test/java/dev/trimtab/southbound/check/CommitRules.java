@@ -29,7 +29,13 @@ record CommitRules(Set<String> nodes, Step.@Nullable Kind decision) {
      * @param corrects whether the policy corrects drift
      */
     Optional<CommitRules> judge(
-            Step step, Lasting before, Told told, Judge.Scene scene, Lasting after, boolean isUnseen, boolean corrects) {
+            Step step,
+            Lasting before,
+            Told told,
+            Judge.Scene scene,
+            Lasting after,
+            boolean isUnseen,
+            boolean corrects) {
         Step.Kind now = step.kind().isDecision() ? step.kind() : decision;
         Values wanted = scene.configuration().effective();
         Values keeps = after.values().effective();
@@ -66,7 +72,8 @@ record CommitRules(Set<String> nodes, Step.@Nullable Kind decision) {
             Judge.require(!after.isLocked(), "8 applied, but the device still waits for the decision", scene.device());
             nodes.forEach(node -> Judge.require(
                     now != Step.Kind.CONFIRM || !wanted.has(node) || keeps.agrees(wanted, node),
-                    "8 a confirmed commit is lost", node));
+                    "8 a confirmed commit is lost",
+                    node));
         }
         return after.isLocked() ? Optional.of(new CommitRules(nodes, now)) : Optional.empty();
     }

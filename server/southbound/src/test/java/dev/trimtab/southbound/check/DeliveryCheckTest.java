@@ -192,9 +192,10 @@ class DeliveryCheckTest {
 
     @Test
     void deletedValueThatReturnsIsDriftAlsoIfAnUnansweredChangeHadIt() {
-        assertThat(story(
-                        Shape.LIST,
-                        "change port[a]/text=u, lost_answer, change port[b]/text=u, timer, change -port[a]/text, timer, colleague port[a]/text=c"))
+        assertThat(
+                        story(
+                                Shape.LIST,
+                                "change port[a]/text=u, lost_answer, change port[b]/text=u, timer, change -port[a]/text, timer, colleague port[a]/text=c"))
                 .endsWith("state=State[sync=drifted, message=--adopt or --correct]]\n");
     }
 
@@ -241,7 +242,9 @@ class DeliveryCheckTest {
 
     @Test
     void smallEditBehindAnUnansweredCorrectionSaysThatItsListKeepsTheDrift() {
-        assertThat(story(Shape.LEAF_LIST, "import, lost_answer, correct, colleague -search[.=a], value search[.=c], timer"))
+        assertThat(story(
+                        Shape.LEAF_LIST,
+                        "import, lost_answer, correct, colleague -search[.=a], value search[.=c], timer"))
                 .containsSubsequence(
                         "becomes [\"c\"] on the device, which keeps the edits of others",
                         "the device keeps its own value",
@@ -264,7 +267,8 @@ class DeliveryCheckTest {
 
         assertThat(explorer.story("service search[.=s], prior_import, undo 2"))
                 .doesNotContain("it is overwritten")
-                .endsWith("/box/search[.=a]=, /box/search[.=s]=} [], transactions=3, state=State[sync=in-sync, message=]]\n");
+                .endsWith(
+                        "/box/search[.=a]=, /box/search[.=s]=} [], transactions=3, state=State[sync=in-sync, message=]]\n");
     }
 
     /** Returns the number of sequences. */

@@ -188,7 +188,8 @@ final class Explorer {
 
     private boolean tryLast(World from, Step step) {
         return outlook(from, step)
-                .map(key -> lastSteps.computeIfAbsent(key, _ -> tried(from, step).isPresent()))
+                .map(key ->
+                        lastSteps.computeIfAbsent(key, _ -> tried(from, step).isPresent()))
                 .orElseGet(() -> tried(from, step).isPresent());
     }
 

@@ -130,8 +130,8 @@ public final class Judge {
         }
         commit = step.kind() == Step.Kind.TIMED ? CommitRules.of(before, after) : commit;
         if (commit != null && step.kind() != Step.Kind.COLLEAGUE) {
-            commit =
-                    commit.judge(step, kept, told, after, keeps, isUnseen, corrects).orElse(null);
+            commit = commit.judge(step, kept, told, after, keeps, isUnseen, corrects)
+                    .orElse(null);
             waiting.clear();
             effects.clear();
         }

@@ -1,7 +1,7 @@
 package dev.trimtab.core.target.catalog;
 
-import com.google.common.cache.CacheBuilder;
 import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
 import com.google.common.collect.Sets;
 import dev.trimtab.core.authz.RulePattern;
 import dev.trimtab.core.log.BackendId;
@@ -121,10 +121,13 @@ public final class TargetCatalog {
 
     /** One target's settings; empty where it has no entry, or, in a draft, one that does not name its model yet. */
     public Optional<TargetSettings> find(TargetId target, @Nullable NormalizedNode root) {
-        return entryNode(target, root).flatMap(entry -> PARSED.asMap()
-                .computeIfAbsent(entry, _ -> list.find(keys(target), root)
-                        .filter(leaves -> leaves.keySet().containsAll(MODEL))
-                        .map(leaves -> settings(target, leaves))));
+        return entryNode(target, root)
+                .flatMap(entry -> PARSED.asMap()
+                        .computeIfAbsent(
+                                entry,
+                                _ -> list.find(keys(target), root)
+                                        .filter(leaves -> leaves.keySet().containsAll(MODEL))
+                                        .map(leaves -> settings(target, leaves))));
     }
 
     private Optional<NormalizedNode> entryNode(TargetId target, @Nullable NormalizedNode root) {

@@ -1,9 +1,8 @@
 package dev.trimtab.southbound.gnmi;
 
-import java.util.stream.Stream;
-import dev.trimtab.connections.CredentialFile;
 import com.google.common.net.HostAndPort;
 import dev.trimtab.connections.CertificatePins;
+import dev.trimtab.connections.CredentialFile;
 import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.connections.Credentials;
 import dev.trimtab.connections.CredentialsException;
@@ -33,6 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 
 /** Opens channels to one backend over the network, each with the credentials as they are at that moment. Thread-safe. */
@@ -47,7 +47,8 @@ final class NetworkDialer implements Dialer {
 
     private static final Metadata.Key<String> USERNAME = Metadata.Key.of("username", Metadata.ASCII_STRING_MARSHALLER);
     private static final Metadata.Key<String> PASSWORD = Metadata.Key.of("password", Metadata.ASCII_STRING_MARSHALLER);
-    private static final Metadata.Key<String> AUTHORIZATION = Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
+    private static final Metadata.Key<String> AUTHORIZATION =
+            Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
 
     private final ConnectionSettings settings;
     private final TlsContexts contexts;
@@ -127,7 +128,9 @@ final class NetworkDialer implements Dialer {
         }
         try {
             String name = settings.security().credentials();
-            Credentials credentials = name == null ? Credentials.of("", Map.of()) : source.named(name).memoized();
+            Credentials credentials = name == null
+                    ? Credentials.of("", Map.of())
+                    : source.named(name).memoized();
             String place = CertificatePins.place(address, settings.port(), settings.proxy());
             TlsContexts.Made tls = contexts.of(credentials, place);
             if (name != null) {
