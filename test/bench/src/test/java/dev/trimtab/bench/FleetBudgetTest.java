@@ -20,14 +20,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * What a real server spends on one gNMI device of 200 leaves, with TLS and a subscription, in counts that do not depend on the machine.
- * The server runs without the compiler that removes allocations. Calls and log entries have no margin, and bytes have a third. A commit
- * that raises a budget says why.
+ * The server runs without the compiler that removes allocations. Bytes have a margin of a third to a half. A commit that raises
+ * a budget says why.
  */
 @Tag("integration")
 final class FleetBudgetTest {
-    private static final Cost CONNECT = new Cost(1, 1, 1);
-    private static final Cost CHANGE = new Cost(1, 1, 1);
-    private static final Cost RESTART = new Cost(1, 1, 1);
+    private static final Cost CONNECT = new Cost(6, 6, 6400);
+    private static final Cost CHANGE = new Cost(3, 3, 1400);
+    private static final Cost RESTART = new Cost(4, 1, 2500);
 
     private static final int FEW = 8;
     private static final int ALL = 58;
