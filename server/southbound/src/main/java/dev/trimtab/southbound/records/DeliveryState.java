@@ -93,11 +93,12 @@ public record DeliveryState(
         return with(configuration, change -> change.isImportAt(id) && !writesBack(change));
     }
 
-    /** Under the policy adopt, the undo of an import sends the values that return. */
+    /** Under the policy adopt, the undo of an import sends the values that return. Until then, what it releases still tells who the backend is. */
     private boolean writesBack(LoggedChange ofImport) {
         return policy.adoptsDrift()
                 && ofImport.lineage().isUndo()
-                && ofImport.edits().stream().anyMatch(Edit.Put.class::isInstance);
+                && ofImport.edits().stream().anyMatch(Edit.Put.class::isInstance)
+                && ofImport.edits().stream().anyMatch(Edit.Delete.class::isInstance);
     }
 
     public TargetSnapshot withLaterChanges(TargetSnapshot configuration) {

@@ -133,6 +133,7 @@ class DeliveryCheckTest {
             MANDATORY       | ADOPT | false | change link[a]/kind=u, timed -link[a], colleague link[a]/kind=c, failed_read, cancel
             RANGES          | ADOPT | false | prior_import, undo 1, refusal, undo 2, value vlan[.=4]
             RANGES          | ADOPT | false | prior_import, import, refusal, undo 2, exchange
+            ORDERED_LIST    | ADOPT | true | import, colleague ^rule[b], undo 1, undo 2
             """)
     void sequenceKeepsTheRules(Shape shape, ConnectionSettings.Drift.Policy policy, boolean isExclusive, String steps) {
         assertThat(new Explorer(shape, new Setting(policy, isExclusive)).story(steps))
