@@ -390,16 +390,19 @@ public final class DevicePreview {
             case ADOPT -> "it is overwritten";
             default -> "that stays as drift until you correct it";
         };
-        String released = "nothing is deleted on the device, since this undoes an import"
+        List<Edit.Put> returning = logged.edits().stream()
+                .filter(Edit.Put.class::isInstance)
+                .map(Edit.Put.class::cast)
+                .filter(put -> !state().policy().adoptsDrift()
+                        || logged.lineage().merged().stream().noneMatch(list -> Nodes.isWithin(list, put.path())))
+                .toList();
+        String released = (state().policy().adoptsDrift() && !returning.isEmpty()
+                        ? "this undoes an import: the nodes that it has added stay on the device, and the values that it has replaced are written again"
+                        : "nothing is deleted on the device, since this undoes an import")
                 + (state().policy().isExclusive() ? ". The device is exclusive, so it is then held" : "");
         return Stream.concat(
                 Stream.of(released),
-                logged.edits().stream()
-                        .filter(Edit.Put.class::isInstance)
-                        .map(Edit.Put.class::cast)
-                        .filter(put -> !state().policy().adoptsDrift()
-                                || logged.lineage().merged().stream()
-                                        .noneMatch(list -> Nodes.isWithin(list, put.path())))
+                returning.stream()
                         .map(put -> state().policy().adoptsDrift()
                                         && UserOrder.isList(PathResolver.logged(present.model(), put.path()))
                                 ? tell(
