@@ -21,8 +21,8 @@ import { NOT_KNOWN, Share } from '../model/health';
           } @else {
             <ng-container>{{ words }}</ng-container>
           }
-          {{ $last ? '' : ', ' }}</span
-        >
+          <ng-container>{{ $last ? '' : ', ' }}</ng-container>
+        </span>
       }
     </p>
   `,
