@@ -2,6 +2,7 @@ package dev.trimtab.app.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.trimtab.access.credentials.ServerCredentials;
 import dev.trimtab.api.rest.RestFixture;
@@ -35,6 +36,22 @@ class ServerCredentialsTest {
 
             assertThat(source.named("lab").has("token")).isFalse();
             assertThat(source.storedCertificates()).isEmpty();
+        }
+    }
+
+    @Test
+    void recentCredentialsFollowTheStoreAtOnceAndAFolderSoon(@TempDir Path folder) throws IOException {
+        try (RestFixture rest = AllFeatures.rest(folder)) {
+            var source = new ServerCredentials(folder, rest.platform.kernel().targets());
+            rest.put(LAB, "{\"token\": \"first\"}");
+            assertThat(source.recent("lab").text("token")).isEqualTo("first");
+
+            rest.put(LAB, "{\"token\": \"second\"}");
+            assertThat(source.recent("lab").text("token")).isEqualTo("second");
+
+            Files.writeString(Files.createDirectory(folder.resolve("lab")).resolve("token"), "third");
+            await().untilAsserted(
+                            () -> assertThat(source.recent("lab").text("token")).isEqualTo("third"));
         }
     }
 }
