@@ -101,7 +101,6 @@ choose() {
             options+=("-Dtrimtab.manual=$manual")
             # After two minutes without a collection, one runs in the background, and free memory goes back to the system.
             options+=(-XX:G1PeriodicGCInterval=120000)
-            [[ $user_options == *HeapFreeRatio* ]] || options+=(-XX:MaxHeapFreeRatio=55) # Java refuses a minimum above it
             [[ $OSTYPE != linux-gnu* ]] || options+=(-XX:TrimNativeHeapInterval=120000)
             [[ $user_options == *TieredStopAtLevel* ]] || optimise_start_late # it would only slow the first compiler down
             # A node of a cluster that restarts in Kubernetes keeps its name and gets another address.
