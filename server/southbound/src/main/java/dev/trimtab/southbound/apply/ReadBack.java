@@ -243,6 +243,8 @@ public final class ReadBack {
             Path path = edit.path();
             if (edit.before() == null && present.isUnreadable(path)) {
                 unknown.add(path);
+            } else if (isNewHash(plan, edit)) {
+                facts.add(Fact.of(Kind.HASHED, path, edit.before()));
             } else if (isEarlierHash(plan, edit)) {
                 facts.add(Fact.of(Kind.STALE, path, edit.before() + edit.json()));
                 differing.add(path);
@@ -285,6 +287,18 @@ public final class ReadBack {
             case KEPT -> isConfigured; // the drift check finds out when it has gone
             case HASHED, HIDDEN, STALE -> isRead || !plan.isWhole() || !isConfigured;
         };
+    }
+
+    /** Whether the write has changed what the device shows of a password. Without a salt, it may be a hash that it has had earlier. */
+    private boolean isNewHash(Plan plan, Edit.Put edit) {
+        String shown = edit.before();
+        return shown != null
+                && hashed().isPassword(PathResolver.logged(plan.to().model(), edit.path()))
+                && plan.reads()
+                        .shownBefore(edit.path(), plan.to())
+                        .filter(before -> !before.isUnreadable(edit.path())
+                                && !before.json(plan.to().model(), edit.path()).equals(Optional.of(shown)))
+                        .isPresent();
     }
 
     private boolean isEarlierHash(Plan plan, Edit.Put edit) {

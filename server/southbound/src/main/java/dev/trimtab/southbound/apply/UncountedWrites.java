@@ -30,7 +30,7 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
  * Reads what a device has of a write that the server does not count on: one that it has refused, a confirmed commit that it should have rolled
  * back, or a correction that an adoption has overtaken. Each method returns empty if the device cannot be read, or hides all the places.
  */
-public record UncountedWrites(DeviceReads reads, DeviceMemory memory) {
+public record UncountedWrites(DeviceReads reads, DeviceMemory memory, HashedLeaves hashed) {
     /** The places that newly show what a refused plan wrote or deleted. {@code reads} must not have the plan's own answers. */
     public Optional<List<Path>> ofRefused(Plan plan) {
         TargetSnapshot to = plan.to();
@@ -106,7 +106,7 @@ public record UncountedWrites(DeviceReads reads, DeviceMemory memory) {
                 : reads.optional(() -> reads.beforeWriting(places, intended)).filter(reads::isUnderstood);
     }
 
-    /** Whether the device has all of a configuration's values at a place, or nothing where that has nothing. */
+    /** Whether the device has all of a configuration's values at a place, or nothing where that has nothing. A password inside the place tells nothing. */
     private boolean shows(PresentTree device, TargetSnapshot configuration, Path place) {
         Instance at = PathResolver.logged(configuration.model(), place);
         if (configuration.read(at.id()).isEmpty()) {
@@ -118,6 +118,8 @@ public record UncountedWrites(DeviceReads reads, DeviceMemory memory) {
         }
         var comparison = new Comparison(configuration, device, _ -> false);
         comparison.add(place);
-        return comparison.differences().isEmpty();
+        return comparison.differences().stream()
+                .allMatch(edit -> !edit.path().equals(place)
+                        && hashed.isPassword(PathResolver.logged(configuration.model(), edit.path())));
     }
 }

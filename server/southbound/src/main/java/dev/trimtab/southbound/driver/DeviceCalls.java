@@ -172,7 +172,8 @@ public record DeviceCalls(DeliveryState state, ChangeSender sender, long term) {
     }
 
     private UncountedWrites uncounted() {
-        return new UncountedWrites(new DeviceReads(state, sender.backend()), state.memory());
+        var reads = new DeviceReads(state, sender.backend());
+        return new UncountedWrites(reads, state.memory(), reads.hashed(state.policy()));
     }
 
     /** See {@link Command.ReadRefused}. */

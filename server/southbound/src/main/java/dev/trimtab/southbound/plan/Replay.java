@@ -274,6 +274,7 @@ public final class Replay {
                 () -> unsaved == null ? new Overwrites(nodes(change), intended, state, reads) : unsaved);
         Map<Path, Node> covered =
                 restores.isEmpty() ? Map.of() : cover(overwrites.get().changed());
+        coverByOutput(change);
         List<TargetSnapshot> earlier =
                 from.stream().filter(one -> precedes(one, change)).toList();
         List<TargetSnapshot> unanswered = from.stream()
@@ -436,6 +437,19 @@ public final class Replay {
         covered.replaceAll(
                 (path, node) -> changed.contains(node.cause()) ? node : new Node(path, node.kind(), node.text(), path));
         return covered;
+    }
+
+    /** So does a value of a service. The claims say that too, but a dry run has only those before its change. */
+    private void coverByOutput(LoggedChange change) {
+        if (restores.isEmpty() || change.change().requested().isEmpty()) {
+            return;
+        }
+        ChangedNodes output = ChangedNodes.of(change, change.edits(), intended, change.change().rendered().negate());
+        restores.values()
+                .removeIf(node -> node.kind() == Kind.VALUE
+                        && output.contains(node.path())
+                        && !isLeafList(node.path())
+                        && Nodes.json(intended, node.path()).isPresent());
     }
 
     /** An undo that names no transaction takes back, for each node, the newest change that began at the value which returns. */

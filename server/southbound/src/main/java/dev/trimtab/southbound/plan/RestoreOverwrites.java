@@ -42,8 +42,8 @@ record RestoreOverwrites(
                 state,
                 reads);
         return all.in(present, from, false).values().stream()
-                .filter(node -> node.kind() == Kind.VALUE)
-                .map(node -> all.storable(new Node(node.path(), Kind.VALUE, node.text(), restored.cause())));
+                .filter(node -> node.kind() == Kind.VALUE || node.kind() == Kind.UNKNOWN)
+                .map(node -> all.storable(new Node(node.path(), node.kind(), node.text(), restored.cause())));
     }
 
     /** The order of a list that gets its earlier one, or the absence of a displaced node that returns. */

@@ -134,6 +134,12 @@ class DeliveryCheckTest {
             RANGES          | ADOPT | false | prior_import, undo 1, refusal, undo 2, value vlan[.=4]
             RANGES          | ADOPT | false | prior_import, import, refusal, undo 2, exchange
             ORDERED_LIST    | ADOPT | true | import, colleague ^rule[b], undo 1, undo 2
+            UNREADABLE_SECRET | CORRECT | false | change user[a]/role=u, colleague -user[a], refusal, undo 1, service user[a]/role=s
+            UNREADABLE_SECRET | CORRECT | false | change user[a]/password=u, colleague -user[a], false_refusal, change user[a]/role=u, undo 2
+            UNREADABLE_SECRET | CORRECT | false | import, colleague -user[a], change user[a]/role=u, colleague user[a]/password=c, undo 2
+            UNREADABLE_SECRET | CORRECT | false | change user[a]/password=u, undo 1, import, colleague user[a]/password=c, change user[a]/password=u
+            UNREADABLE_SECRET | CORRECT | false | change user[a]/password=u, undo 1, import, colleague -user[a]/password, change user[a]/password=u
+            UNREADABLE_SECRET | CORRECT | false | import, timed user[a]/password=u, failed_read, expire, change user[a]/password=u
             """)
     void sequenceKeepsTheRules(Shape shape, ConnectionSettings.Drift.Policy policy, boolean isExclusive, String steps) {
         assertThat(new Explorer(shape, new Setting(policy, isExclusive)).story(steps))
