@@ -30,7 +30,7 @@ paths:
                 required: [checked, fresh, unchecked, counts, total, alarms]
                 properties:
                   checked: {type: string, format: date-time, description: When the server answered.}
-                  fresh: {type: boolean, description: Whether every source of alarms has been checked lately.}
+                  fresh: {type: boolean, description: 'Whether every source of alarms has been checked lately, and the caller may read a target.'}
                   unchecked: {type: array, items: {type: string}, description: Why it is not fresh.}
                   counts: {type: object, additionalProperties: {type: integer}, description: 'The number of top-level alarms for each severity, and of `closed` and `shelved` alarms.'}
                   total: {type: integer, description: How many there are without the limit.}

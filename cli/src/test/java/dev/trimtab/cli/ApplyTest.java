@@ -213,13 +213,19 @@ class ApplyTest {
         assertThat(server.lines()).isEmpty();
     }
 
-    @Test
-    void unknownOperationIsRefusedWithItsFileAndLine() throws IOException {
-        write("wrong.yaml", "target: acme\noperation: merge\nvalue: 1");
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            operation: merge\\nvalue: 1  | line 2: the operation 'merge' is unknown
+            operation: delete\\nvalue: 1 | line 3: a delete has no 'value'
+            operation: remove           | line 1: 'value' is missing
+            path: /site                 | line 1: 'value' is missing
+            """)
+    void wrongOperationIsRefusedWithItsFileAndLine(String members, String reason) throws IOException {
+        write("wrong.yaml", "target: acme\n" + members.replace("\\n", "\n"));
 
         CommandRun run = apply(place, "wrong.yaml", "-y");
 
         assertThat(run.code()).isEqualTo(1);
-        assertThat(run.err()).contains("wrong.yaml, line 2: the operation 'merge' is unknown");
+        assertThat(run.err()).contains("wrong.yaml, " + reason);
     }
 }

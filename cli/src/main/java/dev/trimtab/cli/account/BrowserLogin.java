@@ -114,19 +114,22 @@ record BrowserLogin(ApiClient api, Terminal terminal, int port) {
 
     private void answer(HttpExchange exchange, String verifier, CompletableFuture<LoginDto> login) throws IOException {
         String query = String.valueOf(exchange.getRequestURI().getRawQuery());
-        String text = "The login has failed. The terminal says why.";
+        boolean isCancelled = query.equals("error=cancelled");
+        String text = isCancelled
+                ? "You have cancelled the login to Trimtab. You can close this page."
+                : "The login to Trimtab has failed. The terminal says why.";
         try {
             if (!query.startsWith(CODE)) {
                 throw RefusedException.of(
                         401,
-                        query.equals("error=cancelled")
+                        isCancelled
                                 ? "the login was cancelled in the browser"
                                 : "the identity provider has refused the login; the audit log says why");
             }
             var request = new DeviceTokenRequestDto(query.substring(CODE.length())).withVerifier(verifier);
             login.complete(LoginDto.of(
                     Call.of(IdentityApi.GET_TOKEN_OF_DEVICE).body(request).json(api)));
-            text = "You are logged in at the terminal. You can close this page.";
+            text = "You are logged in to Trimtab at the terminal. You can close this page.";
         } catch (RuntimeException e) {
             login.completeExceptionally(e);
         }

@@ -79,7 +79,8 @@ public final class LoginCommand implements Callable<Integer> {
             throw new WrongInputException("--browser takes no --user and no --password-file");
         }
         if (port != null && (!usesBrowser || port < 1024 || port > 65535)) {
-            throw new WrongInputException("--port needs --browser, and a number from 1024 to 65535");
+            throw new WrongInputException(
+                    usesBrowser ? "--port takes a number from 1024 to 65535" : "--port needs --browser");
         }
         if (!usesPassword) {
             Session place = server.loginPlace();

@@ -37,6 +37,7 @@ record FileOperation(
             List.of("operation", "target", "selector", "path", "value", "insert", "point", "import");
     private static final List<String> KINDS =
             List.of("create", "update", "replace", "delete", "add", "remove", "move", "allocate");
+    private static final List<String> WITHOUT_VALUE = List.of("delete", "move", "allocate");
 
     /**
      * Reads an operation. What is left out has its default; what is there but blank is refused.
@@ -67,15 +68,22 @@ record FileOperation(
         Optional.ofNullable(object.members().get("import")).ifPresent(flag -> options.set("import", flag.json()));
         String kind = text(object, "operation", value == null && options.has("insert") ? "move" : "update");
         if (!KINDS.contains(kind)) {
-            // The server refuses it too, and scripts know that exit code.
-            throw RefusedException.of(
-                    400,
-                    file + ", line "
-                            + object.members().getOrDefault("operation", object).line() + ": the operation '" + kind
-                            + "' is unknown; known are " + KINDS);
+            Node place = object.members().getOrDefault("operation", object);
+            throw refusal(file, place, "the operation '" + kind + "' is unknown; known are " + KINDS);
+        }
+        if (kind.equals("delete") && value != null) {
+            throw refusal(file, value, "a delete has no 'value'; 'remove' takes values out of a leaf-list");
+        }
+        if (value == null && !WITHOUT_VALUE.contains(kind)) {
+            throw refusal(file, object, "'value' is missing; 'operation: delete' deletes a node");
         }
         return new FileOperation(
                 file, kind, text(object, "target", ""), text(object, "selector", ""), path(object), value, options);
+    }
+
+    /** The server refuses such an operation too, and scripts know that exit code. */
+    private static RefusedException refusal(String file, Node place, String reason) {
+        return RefusedException.of(400, file + ", line " + place.line() + ": " + reason);
     }
 
     private static ConfigPath path(Node.Mapping object) {

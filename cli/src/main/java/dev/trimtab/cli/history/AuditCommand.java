@@ -54,6 +54,9 @@ public final class AuditCommand {
 
     /** A large change has the texts of only its first operations, which may be of other targets. */
     private static String what(AuditEventDto event, String target) {
+        if (event.action().equals("sign-in")) {
+            return String.join(": ", event.what()); // the second text is why it was refused
+        }
         List<String> own = event.what().stream()
                 .filter(text -> text.contains(" " + target + " ") || text.contains("[name=" + target + "]"))
                 .toList();

@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.state;
 
+import com.google.common.util.concurrent.RateLimiter;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.runtime.controller.Controller;
 import dev.trimtab.engine.tree.Edit;
@@ -25,6 +26,10 @@ public final class StateReports implements Controller {
     private static final Logger log = LoggerFactory.getLogger(StateReports.class);
     private static final int BATCH_MAX = 500;
 
+    /** With more, each step of each device in a fleet would be shown by itself. A second's worth is shown without a pause. */
+    private static final int BATCHES_PER_SECOND = 40;
+
+    private final RateLimiter pace = RateLimiter.create(BATCHES_PER_SECOND);
     private final Targets targets;
     private final InstantSource clock;
     private final BlockingQueue<List<Edit>> queue = new LinkedBlockingQueue<>(10_000);
@@ -58,6 +63,9 @@ public final class StateReports implements Controller {
         List<List<Edit>> batch = new ArrayList<>();
         while (!context.isStopping()) {
             batch.add(queue.take());
+            if (queue.size() < BATCH_MAX) {
+                pace.acquire();
+            }
             queue.drainTo(batch, BATCH_MAX - 1);
             show(batch);
             batch.clear();

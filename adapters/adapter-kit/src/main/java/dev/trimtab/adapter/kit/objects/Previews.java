@@ -92,7 +92,8 @@ final class Previews {
 
     private static Preview failure(URI system, BackendException e) {
         boolean isRefusal = e instanceof BackendRefusedException;
-        return new Preview(system.toString(), (isRefusal ? "" : "no preview: ") + e.reason(), isRefusal);
+        String name = system.equals(Wanted.UNKNOWN) ? "" : system.toString();
+        return new Preview(name, (isRefusal ? "" : "no preview: ") + e.reason(), isRefusal);
     }
 
     /** @param waiting gets a line for each update that is not sent */

@@ -26,6 +26,8 @@ final class ConsentPage {
                           :root { color-scheme: light dark; font: 1rem/1.5 system-ui, sans-serif }
                           main { max-width: 34rem; margin: 4rem auto; padding: 1rem }
                           a { display: inline-block; margin-right: 1rem; padding: .5rem 1rem; border: 1px solid; border-radius: .25rem }
+                          a { color: inherit; text-decoration: none }
+                          a:last-child { color: white; background: #1f5fbf; border-color: #1f5fbf }
                         </style>
                         <main>
                           <h1>Allow this login?</h1>

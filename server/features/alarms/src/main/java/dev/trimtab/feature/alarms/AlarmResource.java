@@ -49,6 +49,9 @@ record AlarmResource(
     private static final int BENEATH_MAX = 50;
     private static final int ID_LENGTH = 10;
 
+    private static final String NO_RIGHTS =
+            "You may read no target, so you see no alarms. Ask an administrator for a role.";
+
     /** So many similar alarms are still listed one by one. */
     private static final int UNGROUPED_MAX = 5;
 
@@ -62,7 +65,7 @@ record AlarmResource(
                 .map(selector -> Set.copyOf(kernel.reads().select(call.principal(), selector)))
                 .orElse(null);
         var rights = new AlarmRights(kernel.authorizer(), call.principal());
-        List<String> unchecked = sources.unchecked();
+        List<String> unchecked = readsAnyTarget(rights) ? sources.unchecked() : List.of(NO_RIGHTS);
         Predicate<TargetId> isAsked =
                 one -> (target == null || target.isEmpty() || one.value().equals(target))
                         && (selected == null || selected.contains(one));
@@ -105,6 +108,13 @@ record AlarmResource(
                         .limit(limit)
                         .map(one -> dto(one.getKey(), one.getValue()))
                         .toList());
+    }
+
+    /** Otherwise an empty list would be no evidence that all is well. */
+    private boolean readsAnyTarget(AlarmRights rights) {
+        return rights.mayRead(Resource.of(TargetId.SYSTEM))
+                || kernel.targets().all().stream()
+                        .anyMatch(view -> rights.mayRead(Resource.of(view.snapshot().target())));
     }
 
     /** The groups that the query asks for, the worst first. */

@@ -195,6 +195,19 @@ class AlarmsApiTest {
     }
 
     @Test
+    void nobodyWithoutRightsIsToldThatAllIsWell() {
+        awaitNone();
+
+        JsonNode list = as("stranger", "GET", ALARMS, "").json();
+
+        assertThat(list.path("well").asBoolean()).isFalse();
+        assertThat(list.path("fresh").asBoolean()).isFalse();
+        assertThat(list.at("/unchecked/0").asText()).contains("You may read no target");
+        assertThat(as("berliner", "GET", ALARMS, "").json().path("unchecked").toString())
+                .doesNotContain("no target");
+    }
+
+    @Test
     @Timeout(120)
     void theEventStreamTellsEachOfTheirOwnAlarms() throws Exception {
         var request = HttpRequest.newBuilder(rest.uri("/api/v1/events"))
