@@ -111,7 +111,8 @@ class CommandsTest {
         try (var page = URI.create("http://127.0.0.1:" + port + "/" + challenge + "?error=" + error)
                 .toURL()
                 .openStream()) {
-            assertThat(page).asString(StandardCharsets.UTF_8)
+            assertThat(page)
+                    .asString(StandardCharsets.UTF_8)
                     .contains(error.equals("cancelled") ? "You have cancelled" : "The terminal says why.");
         }
 
@@ -131,7 +132,9 @@ class CommandsTest {
                         place.run("login", "--browser", "--port", taken)))
                 .allSatisfy(run -> {
                     assertThat(run.code()).isEqualTo(2);
-                    assertThat(run.err()).containsAnyOf("--port needs --browser", "--port takes", "port " + taken + " cannot be used");
+                    assertThat(run.err())
+                            .containsAnyOf(
+                                    "--port needs --browser", "--port takes", "port " + taken + " cannot be used");
                 });
     }
 

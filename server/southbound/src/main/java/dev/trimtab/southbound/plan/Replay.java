@@ -444,7 +444,8 @@ public final class Replay {
         if (restores.isEmpty() || change.change().requested().isEmpty()) {
             return;
         }
-        ChangedNodes output = ChangedNodes.of(change, change.edits(), intended, change.change().rendered().negate());
+        ChangedNodes output = ChangedNodes.of(
+                change, change.edits(), intended, change.change().rendered().negate());
         restores.values()
                 .removeIf(node -> node.kind() == Kind.VALUE
                         && output.contains(node.path())

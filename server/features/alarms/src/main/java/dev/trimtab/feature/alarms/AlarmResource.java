@@ -114,7 +114,8 @@ record AlarmResource(
     private boolean readsAnyTarget(AlarmRights rights) {
         return rights.mayRead(Resource.of(TargetId.SYSTEM))
                 || kernel.targets().all().stream()
-                        .anyMatch(view -> rights.mayRead(Resource.of(view.snapshot().target())));
+                        .anyMatch(view ->
+                                rights.mayRead(Resource.of(view.snapshot().target())));
     }
 
     /** The groups that the query asks for, the worst first. */
