@@ -98,7 +98,7 @@ final class ClusterCommand {
                     argument.equals("json")
                             ? NodeClient.JSON.writerWithDefaultPrettyPrinter().writeValueAsString(status)
                             : StatusText.of(status));
-            return status.leader().isEmpty() ? 1 : 0;
+            return status.hasWorkingLeader() ? 0 : 1;
         }
         if (name.equals("bundle")) {
             Files.write(

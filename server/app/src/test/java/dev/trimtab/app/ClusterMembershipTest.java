@@ -259,6 +259,26 @@ class ClusterMembershipTest {
     }
 
     @Test
+    void survivorWithTheNewestLogIsRecoveredAlsoAfterItsRestart() throws Exception {
+        try (var cluster = new TestCluster(folder).create(5, Map.of())) {
+            cluster.lead(1);
+            cluster.addTarget(1, "early");
+            await().atMost(TestCluster.PATIENCE).until(() -> cluster.describe(5).transaction() == 1);
+            cluster.stop(5);
+            cluster.addTarget(1, "late");
+            await().atMost(TestCluster.PATIENCE).until(() -> cluster.describe(4).transaction() == 2);
+            List.of(4, 3, 2, 1).forEach(cluster::stop);
+            cluster.start(4);
+            cluster.start(5);
+
+            assertRefused(cluster, 5, new NodeCommand.Recover(), "recover at " + cluster.address(4));
+            assertThat(cluster.send(4, new NodeCommand.Recover())).contains("is the only member of the new cluster");
+
+            assertThat(cluster.history(4)).containsExactly("early", "late");
+        }
+    }
+
+    @Test
     void clusterWhoseNodesAreAllLostIsRestoredFromABackup() throws Exception {
         try (var cluster = new TestCluster(folder).create(2, Map.of())) {
             cluster.addTarget(2, "saved");

@@ -1,5 +1,7 @@
 package dev.trimtab.cluster;
 
+import java.util.Map;
+import dev.trimtab.store.raft.LogPosition;
 import dev.trimtab.access.identity.FirstAccounts;
 import dev.trimtab.cluster.status.ClusterStatus;
 import dev.trimtab.cluster.status.NodeStatus;
@@ -15,6 +17,7 @@ import java.util.UUID;
 /** The ways in which this node gets into a cluster: it creates one, joins one, or recovers its own. Thread-safe; one at a time. */
 final class Joining {
     private static final Duration LEAD_MAX = Duration.ofMinutes(10);
+    private static final Duration LOG_END_TIMEOUT = Duration.ofSeconds(30);
 
     private final LocalNode node;
     private final NodeServices services;
@@ -133,14 +136,7 @@ final class Joining {
                     status.reachable().size() + " of " + status.nodes().size()
                             + " members answer, which is a majority: remove the others with 'trimtab cluster remove'");
         }
-        long own = view.self().transaction();
-        status.reachable().stream()
-                .filter(other -> other.transaction() > own)
-                .findFirst()
-                .ifPresent(other -> {
-                    throw new ClusterException("member " + other.name() + " has transaction " + other.transaction()
-                            + ", and this one only " + own + ": recover at " + other.address());
-                });
+        requireNewestLog(status.reachable());
         services.whileClosed(() -> {
             try {
                 node.recover();
@@ -154,6 +150,31 @@ final class Joining {
         return new NodeCommand.Done(List.of(
                 self.name() + " is the only member of the new cluster " + self.cluster() + ", at transaction "
                         + self.transaction(),
+                "as after a restore, all logins have ended, and the numbers of transactions have a gap",
                 "empty the data folders of all other nodes before they start again, and let them join"));
+    }
+
+    /** The members' transactions do not tell that: one that has restarted shows only those of its snapshot. */
+    private void requireNewestLog(List<ClusterStatus.Node> survivors) {
+        LogPosition own = node.logEnd();
+        survivors.stream()
+                .map(survivor -> Map.entry(survivor, logEndOf(survivor)))
+                .filter(other -> other.getValue().compareTo(own) > 0)
+                .max(Map.Entry.comparingByValue())
+                .map(Map.Entry::getKey)
+                .ifPresent(newest -> {
+                    throw new ClusterException("member " + newest.name()
+                            + " has a newer log than this one: recover at " + newest.address());
+                });
+    }
+
+    private LogPosition logEndOf(ClusterStatus.Node member) {
+        try {
+            return client.send(
+                    NodeAddress.parse(member.address()), new NodeCommand.LogEnd(), LogPosition.class, LOG_END_TIMEOUT);
+        } catch (ClusterException e) {
+            throw new ClusterException("member " + member.name() + " may have a newer log, and does not tell ("
+                    + e.getMessage() + "): upgrade or repair it, or stop it to recover without its changes");
+        }
     }
 }

@@ -1,5 +1,6 @@
 package dev.trimtab.cluster;
 
+import dev.trimtab.store.raft.LogPosition;
 import com.google.common.base.Throwables;
 import dev.trimtab.cluster.status.Inventory;
 import dev.trimtab.cluster.status.NodeStatus;
@@ -153,7 +154,7 @@ public final class LocalNode implements AutoCloseable {
     synchronized void markRemoved() {
         stopMember();
         isRemoved = true;
-        problem = "it was removed from its cluster: to let it join again, empty its data folder";
+        problem = "it was removed from its cluster: to let it join again, stop it, empty its data folder, and start it";
     }
 
     private void stopMember() {
@@ -167,6 +168,11 @@ public final class LocalNode implements AutoCloseable {
     /** Empty while the node is waiting, and after it was removed. */
     public Optional<RaftMember> member() {
         return Optional.ofNullable(member);
+    }
+
+    LogPosition logEnd() {
+        return member().orElseThrow(() -> new ClusterException("its Raft does not run"))
+                .logEnd();
     }
 
     Optional<Membership> membership() {

@@ -18,6 +18,7 @@ import java.util.List;
     @JsonSubTypes.Type(value = NodeCommand.SupportBundle.class, name = "support-bundle"),
     @JsonSubTypes.Type(value = NodeCommand.Connect.class, name = "connect"),
     @JsonSubTypes.Type(value = NodeCommand.Serves.class, name = "serves"),
+    @JsonSubTypes.Type(value = NodeCommand.LogEnd.class, name = "log-end"),
     @JsonSubTypes.Type(value = NodeCommand.Init.class, name = "init"),
     @JsonSubTypes.Type(value = NodeCommand.Join.class, name = "join"),
     @JsonSubTypes.Type(value = NodeCommand.Recover.class, name = "recover"),
@@ -45,6 +46,9 @@ public sealed interface NodeCommand {
 
     /** Answered with whether this node leads, and its services run. It waits a moment for that. */
     record Serves() implements NodeCommand {}
+
+    /** Answered with the position of the last entry in this node's log. */
+    record LogEnd() implements NodeCommand {}
 
     /** Creates a cluster with this node as its first member. */
     record Init(boolean ifMissing) implements NodeCommand {}

@@ -132,6 +132,7 @@ public final class NodeCommands extends Handler.Abstract {
                 node.member().filter(NodeCommands::connect).isPresent();
             case NodeCommand.Serves _ ->
                 routing.await(System.nanoTime() + POLL.toNanos(), true) instanceof Routing.Local;
+            case NodeCommand.LogEnd _ -> node.logEnd();
             case NodeCommand.Init(boolean ifMissing) ->
                 audit.run(caller, command, attempt -> joining.init(ifMissing, attempt));
             case NodeCommand.Join(String through) -> audit.run(caller, command, attempt -> join(through, attempt));

@@ -89,7 +89,10 @@ class ComparedMembersTest {
         var stalled = new NodeStatus(
                 "", "c", "a", "", Role.LEADER, 1, false, 0, "", 2, 1, "its disk hangs", "disk", List.of(), null);
 
-        assertThat(StatusText.of(status(new Answer(stalled, 0, 0), having("b"), having("c"))))
+        ClusterStatus status = status(new Answer(stalled, 0, 0), having("b"), having("c"));
+
+        assertThat(status.hasWorkingLeader()).isFalse();
+        assertThat(StatusText.of(status))
                 .endsWith("The leader a is not ready, so writes may fail. 2 of 3 members are ready.");
     }
 

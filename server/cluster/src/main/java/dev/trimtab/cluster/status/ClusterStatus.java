@@ -99,6 +99,14 @@ public record ClusterStatus(
         return members / 2 + 1;
     }
 
+    /** Whether there is a leader that no problem keeps from being ready. */
+    public boolean hasWorkingLeader() {
+        return nodes.stream()
+                .anyMatch(node -> !leader.isEmpty()
+                        && node.name().equals(leader)
+                        && (node.ready() || node.problem().isEmpty()));
+    }
+
     /** The members that answer, ready or not. */
     public List<Node> reachable() {
         return nodes.stream().filter(node -> node.role() != Role.UNREACHABLE).toList();

@@ -67,6 +67,9 @@ final class DiskSpace {
     }
 
     StartException full() {
+        if (!Files.isDirectory(folder)) { // it has no usable space either
+            return new StartException("the folder " + folder + " was deleted while the server ran");
+        }
         return new StartException("the disk of " + folder + " is full: make room for " + (needed >> 20)
                 + " MiB, and start the server again");
     }

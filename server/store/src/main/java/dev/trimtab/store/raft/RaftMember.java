@@ -275,6 +275,14 @@ public final class RaftMember implements AutoCloseable {
         return state.lastTransaction();
     }
 
+    /** Where its log ends. A member that has restarted applies the entries after its snapshot only once it has a leader. May wait for the disk. */
+    public LogPosition logEnd() {
+        TermIndex applied = machine.getLastAppliedTermIndex();
+        TermIndex stored = division.getRaftLog().getLastEntryTermIndex();
+        TermIndex last = stored == null || stored.compareTo(applied) < 0 ? applied : stored;
+        return new LogPosition(last.getTerm(), last.getIndex());
+    }
+
     public long snapshotIndex() {
         return machine.snapshotIndex();
     }
