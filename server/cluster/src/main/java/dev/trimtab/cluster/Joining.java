@@ -1,16 +1,16 @@
 package dev.trimtab.cluster;
 
-import java.util.Map;
-import dev.trimtab.store.raft.LogPosition;
 import dev.trimtab.access.identity.FirstAccounts;
 import dev.trimtab.cluster.status.ClusterStatus;
 import dev.trimtab.cluster.status.NodeStatus;
 import dev.trimtab.cluster.status.Role;
 import dev.trimtab.store.node.NodeAddress;
+import dev.trimtab.store.raft.LogPosition;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -163,8 +163,8 @@ final class Joining {
                 .max(Map.Entry.comparingByValue())
                 .map(Map.Entry::getKey)
                 .ifPresent(newest -> {
-                    throw new ClusterException("member " + newest.name()
-                            + " has a newer log than this one: recover at " + newest.address());
+                    throw new ClusterException("member " + newest.name() + " has a newer log than this one: recover at "
+                            + newest.address());
                 });
     }
 

@@ -1,6 +1,5 @@
 package dev.trimtab.cluster;
 
-import dev.trimtab.store.raft.LogPosition;
 import com.google.common.base.Throwables;
 import dev.trimtab.cluster.status.Inventory;
 import dev.trimtab.cluster.status.NodeStatus;
@@ -9,6 +8,7 @@ import dev.trimtab.cluster.status.Stall;
 import dev.trimtab.core.runtime.StartException;
 import dev.trimtab.store.node.ClusterSettings;
 import dev.trimtab.store.node.ClusterTls;
+import dev.trimtab.store.raft.LogPosition;
 import dev.trimtab.store.raft.MemberFolder;
 import dev.trimtab.store.raft.Membership;
 import dev.trimtab.store.raft.RaftMember;

@@ -54,7 +54,8 @@ public final class StatusText {
         }
         if (status.leader().isEmpty()) {
             return "There is no leader: " + status.reachable().size() + " of " + members + " members answer, and "
-                    + status.quorum() + " are needed. A member that has restarted may have more transactions than it shows."
+                    + status.quorum()
+                    + " are needed. A member that has restarted may have more transactions than it shows."
                     + (status.reachable().size() < status.quorum()
                             ? "\nIf the others are lost for good, run 'trimtab cluster recover --others-are-lost'."
                             : "");
