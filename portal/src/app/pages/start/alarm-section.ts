@@ -49,6 +49,9 @@ const FEW = 5;
       background: var(--waiting-soft);
       overflow-wrap: anywhere;
     }
+    .unchecked:last-child {
+      margin-bottom: 16px;
+    }
     summary {
       color: var(--soft);
       cursor: pointer;

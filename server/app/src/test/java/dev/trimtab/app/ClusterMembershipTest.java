@@ -15,6 +15,7 @@ import dev.trimtab.cluster.status.StatusText;
 import dev.trimtab.store.node.ClusterSettings;
 import dev.trimtab.store.tls.TestCertificate;
 import java.io.IOException;
+import java.net.ServerSocket;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -272,8 +273,15 @@ class ClusterMembershipTest {
             cluster.start(5);
 
             assertRefused(cluster, 5, new NodeCommand.Recover(), "recover at " + cluster.address(4));
-            assertThat(cluster.send(4, new NodeCommand.Recover())).contains("is the only member of the new cluster");
+            try (var _ = new ServerSocket(cluster.address(1).httpPort())) { // accepts as a frozen process does
+                assertRefused(cluster, 4, new NodeCommand.Recover(), "runs and may have a newer log");
+            }
+            assertThat(cluster.send(4, new NodeCommand.Recover()))
+                    .contains(
+                            "is the only member of the new cluster",
+                            cluster.address(1).toString());
 
+            assertRefused(cluster, 5, new NodeCommand.Recover(), "is in another cluster");
             assertThat(cluster.history(4)).containsExactly("early", "late");
         }
     }

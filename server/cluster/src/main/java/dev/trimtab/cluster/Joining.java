@@ -5,19 +5,17 @@ import dev.trimtab.cluster.status.ClusterStatus;
 import dev.trimtab.cluster.status.NodeStatus;
 import dev.trimtab.cluster.status.Role;
 import dev.trimtab.store.node.NodeAddress;
-import dev.trimtab.store.raft.LogPosition;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Collectors;
 
 /** The ways in which this node gets into a cluster: it creates one, joins one, or recovers its own. Thread-safe; one at a time. */
 final class Joining {
     private static final Duration LEAD_MAX = Duration.ofMinutes(10);
-    private static final Duration LOG_END_TIMEOUT = Duration.ofSeconds(30);
 
     private final LocalNode node;
     private final NodeServices services;
@@ -136,7 +134,8 @@ final class Joining {
                     status.reachable().size() + " of " + status.nodes().size()
                             + " members answer, which is a majority: remove the others with 'trimtab cluster remove'");
         }
-        requireNewestLog(status.reachable());
+        var survivors = new Survivors(client, status);
+        survivors.requireNoneNewerThan(node.logEnd());
         services.whileClosed(() -> {
             try {
                 node.recover();
@@ -150,31 +149,11 @@ final class Joining {
         return new NodeCommand.Done(List.of(
                 self.name() + " is the only member of the new cluster " + self.cluster() + ", at transaction "
                         + self.transaction(),
+                "what only these members had is missing, so keep a copy of any data folder that they still have: "
+                        + survivors.silent().stream()
+                                .map(ClusterStatus.Node::address)
+                                .collect(Collectors.joining(", ")),
                 "as after a restore, all logins have ended, and the numbers of transactions have a gap",
                 "empty the data folders of all other nodes before they start again, and let them join"));
-    }
-
-    /** The members' transactions do not tell that: one that has restarted shows only those of its snapshot. */
-    private void requireNewestLog(List<ClusterStatus.Node> survivors) {
-        LogPosition own = node.logEnd();
-        survivors.stream()
-                .map(survivor -> Map.entry(survivor, logEndOf(survivor)))
-                .filter(other -> other.getValue().compareTo(own) > 0)
-                .max(Map.Entry.comparingByValue())
-                .map(Map.Entry::getKey)
-                .ifPresent(newest -> {
-                    throw new ClusterException("member " + newest.name() + " has a newer log than this one: recover at "
-                            + newest.address());
-                });
-    }
-
-    private LogPosition logEndOf(ClusterStatus.Node member) {
-        try {
-            return client.send(
-                    NodeAddress.parse(member.address()), new NodeCommand.LogEnd(), LogPosition.class, LOG_END_TIMEOUT);
-        } catch (ClusterException e) {
-            throw new ClusterException("member " + member.name() + " may have a newer log, and does not tell ("
-                    + e.getMessage() + "): upgrade or repair it, or stop it to recover without its changes");
-        }
     }
 }

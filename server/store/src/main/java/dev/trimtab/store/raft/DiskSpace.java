@@ -95,7 +95,8 @@ final class DiskSpace {
     /** @throws dev.trimtab.engine.failure.FailureException with {@code Unavailable} when the disk is nearly full */
     void requireRoom() {
         if (isShort()) {
-            throw new Failure.Unavailable("disk space on the server", RETRY_AFTER).asException();
+            String what = Files.isDirectory(folder) ? "disk space on the server" : "the server's data folder";
+            throw new Failure.Unavailable(what, RETRY_AFTER).asException();
         }
     }
 
