@@ -49,7 +49,10 @@ public final class BenchMain {
     private static List<Row> run(Path folder, List<String> names) {
         List<Row> rows = new ArrayList<>();
         Consumer<Row> show = row -> {
-            if (names.isEmpty() || names.stream().anyMatch(row.name()::startsWith)) {
+            if (names.isEmpty()
+                    || names.stream()
+                            .anyMatch(name -> row.name().startsWith(name)
+                                    || withoutSize(row.name()).startsWith(name))) {
                 rows.add(row);
                 print(row);
             }
@@ -125,9 +128,7 @@ public final class BenchMain {
             new StartBench(folder).run(show);
         }
         if (isAsked(names, "fleet.")) {
-            // A name without the size stands for both sizes.
-            new FleetBench(folder)
-                    .run(name -> isAsked(names, name) || isAsked(names, name.replaceFirst("\\d+\\.", "")), show);
+            new FleetBench(folder).run(name -> isAsked(names, name) || isAsked(names, withoutSize(name)), show);
         }
         if (isAsked(names, "verify.")) {
             show.accept(VerifyBench.row(folder.resolve("verify")));
@@ -143,6 +144,11 @@ public final class BenchMain {
             }
         }
         return rows;
+    }
+
+    /** A fleet's name without the size stands for both sizes. */
+    private static String withoutSize(String name) {
+        return name.replaceFirst("^fleet\\.\\d+\\.", "fleet.");
     }
 
     /** Whether the names ask for a row or, where a part's beginning is given, for some of its rows. */
