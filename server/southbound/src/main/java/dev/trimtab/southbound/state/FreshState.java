@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.state;
 
+import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.read.FetchedState;
 import dev.trimtab.engine.failure.FailureException;
@@ -78,11 +79,15 @@ public record FreshState(@Nullable TargetView view, Set<Path> unread, boolean is
         Set<Path> unread = new HashSet<>();
         try {
             for (Path list : lists) {
+                // Some devices find nothing at a list without keys, although it has entries.
+                boolean lacksConfigured = false;
                 for (Path node : List.of(list, Path.of(list.elements().getFirst()))) {
-                    if (!isRead(list, asked) && !asked.containsKey(node)) {
+                    if ((lacksConfigured || !isRead(list, asked)) && !asked.containsKey(node)) {
                         Optional<List<Backend.Reading>> answer = answers.to(backend, node);
                         answer.ifPresent(all -> all.forEach(reading -> add(draft, model, reading)));
                         asked.put(node, answer.isPresent());
+                        lacksConfigured = answer.filter(List::isEmpty).isPresent()
+                                && !Nodes.at(target.snapshot(), list).isEmpty();
                     }
                 }
                 if (!isRead(list, asked)) {
