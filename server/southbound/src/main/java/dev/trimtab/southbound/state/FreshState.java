@@ -1,6 +1,5 @@
 package dev.trimtab.southbound.state;
 
-import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.read.FetchedState;
 import dev.trimtab.engine.failure.FailureException;
@@ -15,6 +14,7 @@ import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.diff.Nodes;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
