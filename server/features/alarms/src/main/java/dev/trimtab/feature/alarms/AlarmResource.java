@@ -112,10 +112,12 @@ record AlarmResource(
 
     /** Otherwise an empty list would be no evidence that all is well. */
     private boolean readsAnyTarget(AlarmRights rights) {
-        return rights.mayRead(Resource.of(TargetId.SYSTEM))
+        Predicate<TargetId> isReadable = target -> rights.mayRead(Resource.of(target));
+        return isReadable.test(TargetId.SYSTEM)
+                || kernel.targets().loading().stream().anyMatch(isReadable)
                 || kernel.targets().all().stream()
-                        .anyMatch(view ->
-                                rights.mayRead(Resource.of(view.snapshot().target())));
+                        .map(view -> view.snapshot().target())
+                        .anyMatch(isReadable);
     }
 
     /** The groups that the query asks for, the worst first. */
