@@ -52,6 +52,7 @@ x-parts:
     - {$ref: '#/components/parameters/prefer'}
     - {$ref: '#/components/parameters/undo-if-refused'}
     - {$ref: '#/components/parameters/no-overwrite'}
+    - {$ref: '#/components/parameters/allow-effects'}
     - {$ref: '#/components/parameters/confirm-within'}
     - {$ref: '#/components/parameters/propose'}
   tried-out: &tried-out

@@ -155,6 +155,7 @@ paths:
         - {$ref: '#/components/parameters/prefer'}
         - {$ref: '#/components/parameters/undo-if-refused'}
         - {$ref: '#/components/parameters/no-overwrite'}
+        - {$ref: '#/components/parameters/allow-effects'}
         - {$ref: '#/components/parameters/confirm-within'}
         - {$ref: '#/components/parameters/propose'}
         - name: force
@@ -206,6 +207,7 @@ paths:
       x-right: administers
       tags: [approvals]
       summary: Request approval for the current content of a change set
+      parameters: [{$ref: '#/components/parameters/allow-effects'}]
       requestBody:
         required: true
         content:
@@ -295,6 +297,7 @@ paths:
         - {$ref: '#/components/parameters/prefer'}
         - {$ref: '#/components/parameters/undo-if-refused'}
         - {$ref: '#/components/parameters/no-overwrite'}
+        - {$ref: '#/components/parameters/allow-effects'}
         - {$ref: '#/components/parameters/confirm-within'}
       responses:
         <<: *change
@@ -324,6 +327,7 @@ paths:
       x-right: administers
       tags: [change-requests]
       summary: Request approval for the current content of a change set
+      parameters: [{$ref: '#/components/parameters/allow-effects'}]
       requestBody:
         required: true
         content:
@@ -413,6 +417,7 @@ paths:
         - {$ref: '#/components/parameters/prefer'}
         - {$ref: '#/components/parameters/undo-if-refused'}
         - {$ref: '#/components/parameters/no-overwrite'}
+        - {$ref: '#/components/parameters/allow-effects'}
         - {$ref: '#/components/parameters/confirm-within'}
       responses:
         <<: *change

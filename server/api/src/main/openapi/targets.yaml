@@ -48,6 +48,7 @@ paths:
         - {$ref: '#/components/parameters/prefer'}
         - {$ref: '#/components/parameters/undo-if-refused'}
         - {$ref: '#/components/parameters/no-overwrite'}
+        - {$ref: '#/components/parameters/allow-effects'}
         - {$ref: '#/components/parameters/confirm-within'}
         - {$ref: '#/components/parameters/propose'}
       requestBody:
@@ -140,6 +141,7 @@ paths:
         - &correction-plan {name: dry-run, in: query, description: Reads the backends and answers with the plan; nothing is changed., schema: {type: boolean, default: false}}
         - &corrected-backend {name: backend, in: query, description: Corrects only this backend; by default all., schema: {type: string, maxLength: 63}}
         - &delete-most {name: delete-most, in: query, description: 'Allows a correction that deletes most of the values of an exclusive device. Without it, such a correction is refused.', schema: {type: boolean, default: false}}
+        - {$ref: '#/components/parameters/allow-effects'}
         - {name: trust, in: query, description: 'Says that the backend which answers now is the right one, although it has what was sent to another. For an adapter it is the name of a system, which then loses the objects that were meant for others. For a device it is the name of the target.', schema: {type: string, maxLength: 255}}
       responses:
         <<: *read-one
@@ -220,6 +222,7 @@ paths:
         - {$ref: '#/components/parameters/prefer'}
         - {$ref: '#/components/parameters/undo-if-refused'}
         - {$ref: '#/components/parameters/no-overwrite'}
+        - {$ref: '#/components/parameters/allow-effects'}
         - {$ref: '#/components/parameters/confirm-within'}
         - {$ref: '#/components/parameters/propose'}
         - *import-backend
@@ -273,7 +276,7 @@ paths:
       tags: [targets]
       summary: Correct the drift of the targets that a selector matches
       description: &by-pages Each request handles one page of targets. The first page is refused unless you may change every selected target completely.
-      parameters: [{$ref: '#/components/parameters/selector'}, *backends-limit, *backends-after, *free-values, *access, *correction-plan, *corrected-backend, *delete-most]
+      parameters: [{$ref: '#/components/parameters/selector'}, *backends-limit, *backends-after, *free-values, *access, *correction-plan, *corrected-backend, {$ref: '#/components/parameters/allow-effects'}, *delete-most]
       responses: *backend-outcomes
   /api/v1/drift/adopt:
     post:
@@ -478,6 +481,7 @@ paths:
         - {$ref: '#/components/parameters/prefer'}
         - {$ref: '#/components/parameters/undo-if-refused'}
         - {$ref: '#/components/parameters/no-overwrite'}
+        - {$ref: '#/components/parameters/allow-effects'}
         - {$ref: '#/components/parameters/confirm-within'}
         - {$ref: '#/components/parameters/propose'}
       requestBody:

@@ -113,6 +113,7 @@ paths:
         - {$ref: '#/components/parameters/prefer'}
         - {$ref: '#/components/parameters/undo-if-refused'}
         - {$ref: '#/components/parameters/no-overwrite'}
+        - {$ref: '#/components/parameters/allow-effects'}
         - {$ref: '#/components/parameters/confirm-within'}
         - {$ref: '#/components/parameters/propose'}
         - name: change-set

@@ -24,6 +24,7 @@ final class Operations {
             "prefer",
             "undo-if-refused",
             "no-overwrite",
+            "allow-effects",
             "if-none-match",
             "confirm-within",
             "propose");

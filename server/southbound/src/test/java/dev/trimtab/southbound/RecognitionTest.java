@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.trimtab.core.command.Consent;
 import dev.trimtab.core.runtime.CloseStack;
 import dev.trimtab.core.target.ConnectionSettings.Drift.Policy;
 import dev.trimtab.core.transaction.TestServer;
@@ -77,9 +78,9 @@ class RecognitionTest {
 
         router.awaitState("held", "another");
         assertThat(router.device().changes()).hasSize(before);
-        assertThatThrownBy(() -> correct(new Request("", false, Access.UNDECIDED, false, false, "other")))
+        assertThatThrownBy(() -> correct(new Request("", false, Access.UNDECIDED, false, false, "other", Consent.NONE)))
                 .hasMessageContaining("can be trusted");
-        correct(new Request("", false, Access.UNDECIDED, false, false, "router"));
+        correct(new Request("", false, Access.UNDECIDED, false, false, "router", Consent.NONE));
         await().until(() -> router.device().configuration().contains("ours"));
     }
 

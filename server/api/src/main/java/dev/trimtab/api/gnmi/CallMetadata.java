@@ -1,6 +1,7 @@
 package dev.trimtab.api.gnmi;
 
 import dev.trimtab.codec.SetExtension;
+import dev.trimtab.core.command.Consent;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.model.Revision;
 import dev.trimtab.proto.gnmi.ext.Extension;
@@ -18,13 +19,14 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What a call says about revisions, proposals and overwriting, in an extension or, for clients that cannot build one, in its metadata. */
+/** What a call says about revisions, proposals and effects, in an extension or, for clients that cannot build one, in its metadata. */
 final class CallMetadata implements ServerInterceptor {
     private static final Metadata.Key<String> EXPECTED = key("trimtab-expected-revision");
     private static final Metadata.Key<String> RESUME = key("trimtab-resume-after");
     private static final Metadata.Key<String> WANTED = key("trimtab-revisions");
     private static final Metadata.Key<String> PROPOSE = key("trimtab-propose");
     private static final Metadata.Key<String> NO_OVERWRITE = key("trimtab-no-overwrite");
+    private static final Metadata.Key<String> ALLOW_EFFECTS = key("trimtab-" + Consent.OPTION);
     private static final Context.Key<Given> GIVEN = Context.key("options in the metadata");
 
     /** The texts of one call; null where it has none. */
@@ -33,7 +35,13 @@ final class CallMetadata implements ServerInterceptor {
             @Nullable String resumeAfter,
             @Nullable String wanted,
             @Nullable String propose,
-            @Nullable String noOverwrite) {
+            @Nullable String noOverwrite,
+            @Nullable String allowEffects) {
+        Consent consent(SetOptions options) {
+            return Consent.parse(Objects.requireNonNullElse(allowEffects, ""))
+                    .and(Consent.parse(options.getAllowEffectsList()));
+        }
+
         boolean forbidsOverwriting(SetOptions options) {
             return isTrue(NO_OVERWRITE, noOverwrite) || options.getNoOverwrite();
         }
@@ -80,7 +88,8 @@ final class CallMetadata implements ServerInterceptor {
                 headers.get(RESUME),
                 headers.get(WANTED),
                 headers.get(PROPOSE),
-                headers.get(NO_OVERWRITE));
+                headers.get(NO_OVERWRITE),
+                headers.get(ALLOW_EFFECTS));
         return Contexts.interceptCall(Context.current().withValue(GIVEN, given), call, headers, next);
     }
 

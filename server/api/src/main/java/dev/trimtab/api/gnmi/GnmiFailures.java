@@ -10,6 +10,8 @@ import com.google.rpc.RetryInfo;
 import dev.trimtab.codec.CodecException;
 import dev.trimtab.codec.UnsupportedValueException;
 import dev.trimtab.core.command.BlockedException;
+import dev.trimtab.core.command.Consent;
+import dev.trimtab.core.command.ConsentRequiredException;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.Path;
@@ -67,7 +69,13 @@ final class GnmiFailures {
                 .setCode(code(failure, unknownNode).getNumber())
                 .setMessage(StatusBounds.text(failure.message()));
         details(failure).forEach(detail -> status.addDetails(Any.pack(detail)));
-        if (thrown instanceof BlockedException blocked) {
+        if (thrown instanceof ConsentRequiredException refusal) {
+            status.setMessage(StatusBounds.text(failure.message() + ": send the metadata 'trimtab-" + Consent.OPTION
+                            + ": " + refusal.needed() + "'"))
+                    .addDetails(Any.pack(info(
+                            "CONSENT_REQUIRED",
+                            Map.of(Consent.OPTION, refusal.needed().toString()))));
+        } else if (thrown instanceof BlockedException blocked) {
             status.addDetails(
                     Any.pack(info("BLOCKED", Map.of("check", blocked.check().word()))));
         }

@@ -98,6 +98,7 @@ final class SetCall {
                         expected,
                         wanted.getDryRun())
                 .withNoOverwrite(CallMetadata.given().forbidsOverwriting(wanted))
+                .allowing(CallMetadata.given().consent(wanted))
                 .awaiting(confirmation);
         Supplier<CommitResult> commit = () -> transactions.commit(command, Context.current()::isCancelled);
         if (operations.list().isEmpty()) {

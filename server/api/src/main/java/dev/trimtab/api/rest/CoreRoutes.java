@@ -52,6 +52,7 @@ import dev.trimtab.contract.server.ServerApi;
 import dev.trimtab.contract.targets.TargetsApi;
 import dev.trimtab.contract.transactions.TransactionsApi;
 import dev.trimtab.contract.workflows.WorkflowsApi;
+import dev.trimtab.core.command.Consent;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.runtime.controller.Health;
 import dev.trimtab.core.runtime.controller.Supervisor;
@@ -270,7 +271,7 @@ final class CoreRoutes {
         routes.answer(ReviewsApi.RESTORE_PLACE, sets::restore);
         routes.answer(ReviewsApi.REMOVE_OPERATION, sets::remove);
         routes.answer(ReviewsApi.REVIEW_CHANGE_SET, sets::review);
-        routes.handle(ReviewsApi.COMMIT_CHANGE_SET, call -> sets.commit(call, call.param("id"), ""));
+        routes.handle(ReviewsApi.COMMIT_CHANGE_SET, call -> sets.commit(call, call.param("id"), "", Consent.NONE));
         var warnings = new ApproverWarnings(
                 services.base().identities().people(), services.kernel().authorizer());
         var requests = new ChangeRequestResource(

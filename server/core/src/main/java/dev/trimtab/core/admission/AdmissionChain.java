@@ -7,13 +7,16 @@ import dev.trimtab.core.authz.Source.Trait;
 import dev.trimtab.core.candidate.Candidate;
 import dev.trimtab.core.candidate.Catalogs;
 import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Diversion;
 import dev.trimtab.core.command.Objection;
 import dev.trimtab.core.command.RecordChangedException;
+import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.RecordChange;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.time.Instant;
@@ -35,8 +38,8 @@ public final class AdmissionChain {
     private final MemoryCheck memory;
     private volatile List<AdmissionCheck> checks = List.of();
 
-    /** The objections to a change, and the records to commit with it if there is none. */
-    public record Decision(List<RecordChange> records, List<Objection> objections) {}
+    /** The source that a change counts as, the objections to the change, and the records to commit with it if there is none. */
+    public record Decision(Source source, List<RecordChange> records, List<Objection> objections) {}
 
     public AdmissionChain(Catalogs catalogs, Targets targets) {
         this.targets = targets;
@@ -88,6 +91,30 @@ public final class AdmissionChain {
                 .toList();
     }
 
+    /** As {@link AdmissionCheck#knowsEffectsIn}, for any check. */
+    public boolean knowsEffectsIn(ModelId model) {
+        for (AdmissionCheck check : checks) {
+            if (check.knowsEffectsIn(model)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** As {@link AdmissionCheck#effects}, for all checks. */
+    public List<DestructiveEffect> effects(SnapshotChange trees, TargetChange change) {
+        return checks.stream()
+                .filter(check -> check.knowsEffectsIn(change.model()))
+                .flatMap(check -> check.effects(trees, change).stream())
+                .toList();
+    }
+
+    /** As {@link AdmissionCheck#onlySuspends}, for any check. */
+    public boolean onlySuspends(SnapshotChange trees, TargetChange change) {
+        return checks.stream()
+                .anyMatch(check -> check.knowsEffectsIn(change.model()) && check.onlySuspends(trees, change));
+    }
+
     /** As {@link AdmissionCheck#copiesOf}, for all checks. */
     public List<String> copiesOf(List<TargetId> some) {
         return checks.stream().flatMap(check -> check.copiesOf(some).stream()).toList();
@@ -127,12 +154,12 @@ public final class AdmissionChain {
             }
         }
         if (!source.is(Trait.PROPOSES)) {
-            return new Decision(records, objections);
+            return new Decision(source, records, objections);
         }
         if (objections.isEmpty() && candidate.changesAnything()) {
             throw new IllegalStateException("no check has diverted a proposal");
         }
-        return new Decision(List.of(), objections);
+        return new Decision(source, List.of(), objections);
     }
 
     private static Verdict ask(AdmissionCheck check, Write write) {

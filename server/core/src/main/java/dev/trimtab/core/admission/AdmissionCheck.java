@@ -2,8 +2,11 @@ package dev.trimtab.core.admission;
 
 import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.command.DestructiveEffect;
+import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.util.List;
@@ -56,6 +59,21 @@ public interface AdmissionCheck {
     /** Returns the check's rules that a dry run newly breaks, although they refuse nothing: a sentence for each, with only what the reader may see. */
     default List<String> breaches(Principal reader, List<SnapshotChange> changes) {
         return List.of();
+    }
+
+    /** Whether {@link #effects} or {@link #onlySuspends} may have something to say about the targets of a model. */
+    default boolean knowsEffectsIn(ModelId model) {
+        return false;
+    }
+
+    /** Returns the destructive effects that its feature finds in a change of one target. Like {@link #check(Write)}, it must be quick. */
+    default List<DestructiveEffect> effects(SnapshotChange trees, TargetChange change) {
+        return List.of();
+    }
+
+    /** Whether a change of one target does nothing but suspend SIM cards. Such a change never waits for consent. */
+    default boolean onlySuspends(SnapshotChange trees, TargetChange change) {
+        return false;
     }
 
     /** Where its feature has put the values of these targets outside the store: a sentence for each place. */

@@ -27,6 +27,9 @@ public enum Check {
     OWNERSHIP,
     /** No rule wants a second person; or it diverts to reviewers. */
     APPROVAL,
+    /** The request allows the destructive effects of the change. Only a change that no other check stops is asked about. */
+    EFFECTS,
+
     /** Refuses nothing. It adds records that have to be committed with the change. */
     RECORDS;
 

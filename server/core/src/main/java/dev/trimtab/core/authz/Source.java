@@ -1,6 +1,7 @@
 package dev.trimtab.core.authz;
 
 import static dev.trimtab.core.authz.Check.APPROVAL;
+import static dev.trimtab.core.authz.Check.EFFECTS;
 import static dev.trimtab.core.authz.Check.GUARD_RAILS;
 import static dev.trimtab.core.authz.Check.LOCK;
 import static dev.trimtab.core.authz.Check.MEMORY;
@@ -40,9 +41,9 @@ public enum Source {
     /** A workflow undoes somebody else's transaction, or says itself what its undo consists of. */
     WORKFLOW_UNDO(has(REQUESTS_APPROVAL, UNDO, UNDO_AT_BACKENDS)),
     /** A workflow undoes its own transaction, which was approved with that possibility. */
-    COMPENSATION(has(AUTOMATIC, UNDO, UNDO_AT_BACKENDS), APPROVAL),
+    COMPENSATION(has(AUTOMATIC, UNDO, UNDO_AT_BACKENDS), APPROVAL, EFFECTS),
     /** Undoes a transaction that a backend refused, as its author asked. */
-    REFUSAL_UNDO(has(AUTOMATIC, UNDO, UNDO_AT_BACKENDS), APPROVAL),
+    REFUSAL_UNDO(has(AUTOMATIC, UNDO, UNDO_AT_BACKENDS), APPROVAL, EFFECTS),
     /** Undoes a pending commit on request. The commit may have taken away what would allow that. */
     CANCELLATION(
             has(AUTOMATIC, UNDO, UNDO_AT_BACKENDS, ENDS_PENDING_COMMIT),
@@ -52,7 +53,8 @@ public enum Source {
             MEMORY,
             GUARD_RAILS,
             OWNERSHIP,
-            APPROVAL),
+            APPROVAL,
+            EFFECTS),
     /** Undoes a pending commit at its deadline. */
     EXPIRY(
             has(AUTOMATIC, UNDO, UNDO_AT_BACKENDS, ENDS_PENDING_COMMIT, UNATTENDED),
@@ -62,25 +64,26 @@ public enum Source {
             MEMORY,
             GUARD_RAILS,
             OWNERSHIP,
-            APPROVAL),
+            APPROVAL,
+            EFFECTS),
     /** A commit of a repository, or a latched value. */
     GIT(has(FROM_FILES, REQUESTS_APPROVAL)),
     /** A commit that calls itself a revert. Nothing proves that, so every rule holds. */
     GIT_REVERT(has(FROM_FILES, REQUESTS_APPROVAL, UNDO_AT_BACKENDS)),
     /** Restores a server from a repository. */
-    RECOVERY(has(FROM_FILES, REQUESTS_APPROVAL, UNDO, UNDO_AT_BACKENDS, RESTORES_SERVER, NO_ALLOCATION)),
-    RECOVERY_WITH_ALLOCATION(has(FROM_FILES, REQUESTS_APPROVAL, UNDO, UNDO_AT_BACKENDS, RESTORES_SERVER)),
+    RECOVERY(has(FROM_FILES, REQUESTS_APPROVAL, UNDO, UNDO_AT_BACKENDS, RESTORES_SERVER, NO_ALLOCATION), EFFECTS),
+    RECOVERY_WITH_ALLOCATION(has(FROM_FILES, REQUESTS_APPROVAL, UNDO, UNDO_AT_BACKENDS, RESTORES_SERVER), EFFECTS),
     /** The plugin folder, and values that are adopted from a backend. */
-    SERVER(has(PUBLIC_ERRORS)),
+    SERVER(has(PUBLIC_ERRORS), EFFECTS),
 
     /** The periodic import of an observed device. It records what has happened, so there is nothing to approve. */
-    OBSERVATION(has(PUBLIC_ERRORS), APPROVAL),
+    OBSERVATION(has(PUBLIC_ERRORS), APPROVAL, EFFECTS),
     /** Writes rendered values again, when their override has ended. They were checked when they were rendered. */
-    RENDERER(has(RESTORES_RENDERED), RIGHTS, OWNERSHIP, APPROVAL),
+    RENDERER(has(RESTORES_RENDERED), RIGHTS, OWNERSHIP, APPROVAL, EFFECTS),
     /** Pauses automation or removes an account, and does nothing else. */
-    STOP(has(STOPS), MEMORY, OWNERSHIP, APPROVAL),
+    STOP(has(STOPS), MEMORY, OWNERSHIP, APPROVAL, EFFECTS),
     /** Gives stored values their canonical form, which changes no value. */
-    UPGRADE(has(UNATTENDED), RIGHTS, SETTINGS, MEMORY, GUARD_RAILS, LOCK, OWNERSHIP, APPROVAL);
+    UPGRADE(has(UNATTENDED), RIGHTS, SETTINGS, MEMORY, GUARD_RAILS, LOCK, OWNERSHIP, APPROVAL, EFFECTS);
 
     public enum Trait {
         /** A client waits for the answer. A lock refuses even a command that changes nothing, and the command can count as a stop. */

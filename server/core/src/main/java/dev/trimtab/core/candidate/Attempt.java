@@ -16,6 +16,9 @@ public sealed interface Attempt {
     /** Its caller's thread has to answer these, and try again. */
     record Unanswered(Set<Question<?>> questions) implements Attempt {}
 
+    /** Its caller's thread has to find the destructive effects of its parts, and try again if they are allowed. */
+    record Unexamined() implements Attempt {}
+
     /** Another change came first, so it has to be built again. */
     record Overtaken() implements Attempt {}
 

@@ -176,9 +176,16 @@ public record Candidate(
     }
 
     public Map<TargetId, TargetChange> changes() {
+        return changes(Set.of());
+    }
+
+    /** Returns its changes, of which delivery has to examine those of some targets. */
+    public Map<TargetId, TargetChange> changes(Set<TargetId> unexamined) {
+        Command command = pending.command();
         Map<TargetId, TargetChange> changes = new LinkedHashMap<>();
-        parts.forEach((target, part) ->
-                changes.put(target, part.change().with(pending.command().lineageAt(target))));
+        parts.forEach((target, part) -> changes.put(
+                target,
+                part.change().with(command.lineageAt(target).with(command.consent(), unexamined.contains(target)))));
         return changes;
     }
 

@@ -26,6 +26,7 @@ import java.util.function.Supplier;
  * @param key the command's idempotency key with what it stands for
  * @param decoded its steps by target, with the model they were decoded by; a target that did not exist yet is left out
  * @param answers to the questions that its candidate asked before
+ * @param examination of its destructive effects
  * @param abandoned whether nobody waits for the result any more
  * @param result gets the outcome, or a {@code FailureException}
  * @param parts gets what its candidate changes, before the result
@@ -38,6 +39,7 @@ public record PendingCommand(
         IdempotencyKey key,
         Map<TargetId, DecodedSteps> decoded,
         Answers answers,
+        Examination examination,
         BooleanSupplier abandoned,
         CompletableFuture<Attempt> result,
         Stopwatch stopwatch,
@@ -52,6 +54,7 @@ public record PendingCommand(
             IdempotencyKey key,
             Map<TargetId, DecodedSteps> decoded,
             Answers answers,
+            Examination examination,
             BooleanSupplier abandoned,
             CompletableFuture<Attempt> result,
             Stopwatch stopwatch) {
@@ -60,6 +63,7 @@ public record PendingCommand(
                 key,
                 decoded,
                 answers,
+                examination,
                 abandoned,
                 result,
                 stopwatch,
@@ -78,7 +82,7 @@ public record PendingCommand(
             Answers answers,
             BooleanSupplier abandoned,
             CompletableFuture<Attempt> result) {
-        this(command, key, decoded, answers, abandoned, result, new Stopwatch());
+        this(command, key, decoded, answers, Examination.EXEMPT, abandoned, result, new Stopwatch());
     }
 
     /** The answer to a command that was not proposed in time. */

@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param undone what the transaction changed that it takes back; empty if it names none
  * @param lineages of the targets where it is an import, or an undo that names its transaction
  * @param noOverwrite whether it is refused if it may overwrite a value that somebody else has set at a backend
+ * @param consent the destructive effects that it may have
  */
 public record Command(
         Principal principal,
@@ -43,7 +44,8 @@ public record Command(
         @Nullable Confirmation confirmation,
         Map<TargetId, TargetChange> undone,
         Map<TargetId, Lineage> lineages,
-        boolean noOverwrite) {
+        boolean noOverwrite,
+        Consent consent) {
 
     public Command {
         operations = List.copyOf(operations);
@@ -73,7 +75,8 @@ public record Command(
                 null,
                 Map.of(),
                 Map.of(),
-                false);
+                false,
+                Consent.NONE);
     }
 
     /** A command that undoes nothing. */
@@ -126,7 +129,8 @@ public record Command(
                 wanted,
                 undone,
                 lineages,
-                noOverwrite);
+                noOverwrite,
+                consent);
     }
 
     /** Returns this command as the undo of a transaction with these changes. */
@@ -143,7 +147,8 @@ public record Command(
                 confirmation,
                 changes,
                 Map.copyOf(Maps.transformValues(changes, Lineage::undoOf)),
-                noOverwrite);
+                noOverwrite,
+                consent);
     }
 
     public Command withLineages(Map<TargetId, Lineage> others) {
@@ -159,7 +164,8 @@ public record Command(
                 confirmation,
                 undone,
                 others,
-                noOverwrite);
+                noOverwrite,
+                consent);
     }
 
     public Command withNoOverwrite(boolean wanted) {
@@ -175,7 +181,28 @@ public record Command(
                 confirmation,
                 undone,
                 lineages,
-                wanted);
+                wanted,
+                consent);
+    }
+
+    /** Returns this command with more consent. */
+    public Command allowing(Consent more) {
+        return more.isNone()
+                ? this
+                : new Command(
+                        principal,
+                        operations,
+                        comment,
+                        idempotencyKey,
+                        expected,
+                        dryRun,
+                        records,
+                        source,
+                        confirmation,
+                        undone,
+                        lineages,
+                        noOverwrite,
+                        consent.and(more));
     }
 
     public Lineage lineageAt(TargetId target) {
@@ -202,7 +229,8 @@ public record Command(
                 confirmation,
                 undone,
                 lineages,
-                noOverwrite);
+                noOverwrite,
+                consent);
     }
 
     /** Returns this command of a client as a proposal. */
@@ -219,7 +247,8 @@ public record Command(
                 confirmation,
                 undone,
                 lineages,
-                noOverwrite);
+                noOverwrite,
+                consent);
     }
 
     /** The right that its operations need. */
@@ -241,7 +270,8 @@ public record Command(
                 confirmation,
                 undone,
                 lineages,
-                noOverwrite);
+                noOverwrite,
+                consent);
     }
 
     /** The targets of its operations and of its expected revisions. */

@@ -5,7 +5,7 @@ import dev.trimtab.model.TargetId;
 import java.util.Locale;
 
 /**
- * Something that a change does at a system behind a backend, and that an undo cannot repair. Source: ADR 86.
+ * Harm that a change does, and that needs {@link Consent}: an undo cannot repair it, or it hits somebody else's work. Source: ADR 86.
  *
  * @param system empty where the backend as a whole is meant
  * @param path the configured node that it concerns; the text is for those who may read all of it
@@ -18,6 +18,14 @@ public record DestructiveEffect(TargetId target, String backend, String system, 
         DELETE,
         REPLACE,
         INTERRUPT,
+        /** A value that somebody else has set at the backend is replaced. */
+        OVERWRITE,
+        /** A SIM card gets other keys. */
+        REPLACE_KEYS,
+        /** A SIM card gets its service back, although it was reported lost, or only because of an import. */
+        RESUME,
+        /** Something that somebody else has installed comes under the server's control. */
+        TAKE_OVER,
         /** The adapter could not be asked, or names a kind that this server does not know. */
         UNKNOWN;
 
@@ -28,7 +36,7 @@ public record DestructiveEffect(TargetId target, String backend, String system, 
 
         @Override
         public String toString() {
-            return name().toLowerCase(Locale.ROOT);
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
     }
 

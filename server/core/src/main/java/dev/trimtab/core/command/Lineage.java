@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param keepsDrift whether it is an undo that nobody has previewed. It leaves a value that somebody has set at the device since
  * @param isAutomatic whether such an undo may end an outage, so that it does not wait until the device can be read
  * @param merged the leaf-lists in which it only adds and removes values, so that a device keeps its other ones. Source: ADR 153
+ * @param consent the destructive effects that its request has allowed
+ * @param isUnexamined whether no adapter has named its effects before the commit, so that delivery has to ask. Source: ADR 168
  */
 public record Lineage(
         boolean isUndo,
@@ -30,9 +32,23 @@ public record Lineage(
         boolean isTimed,
         boolean keepsDrift,
         boolean isAutomatic,
-        Set<Path> merged) {
+        Set<Path> merged,
+        Consent consent,
+        boolean isUnexamined) {
     public static final Lineage NONE = new Lineage(false, Revision.NONE, null, false, false, false, Set.of());
     public static final Lineage UNDO = new Lineage(true, Revision.NONE, null, false, false, false, Set.of());
+
+    /** Creates the lineage of a change without consent. */
+    public Lineage(
+            boolean isUndo,
+            Revision undone,
+            @Nullable String importedFrom,
+            boolean isTimed,
+            boolean keepsDrift,
+            boolean isAutomatic,
+            Set<Path> merged) {
+        this(isUndo, undone, importedFrom, isTimed, keepsDrift, isAutomatic, merged, Consent.NONE, false);
+    }
 
     public static Lineage importFrom(String backend) {
         return new Lineage(false, Revision.NONE, backend, false, false, false, Set.of());
@@ -54,7 +70,17 @@ public record Lineage(
                         isTimed,
                         keepsDrift,
                         isAutomatic,
-                        Set.copyOf(Sets.union(merged, lists)));
+                        Set.copyOf(Sets.union(merged, lists)),
+                        consent,
+                        isUnexamined);
+    }
+
+    /** Returns this lineage as it is stored with a transaction. */
+    public Lineage with(Consent given, boolean unexamined) {
+        return given.equals(consent) && unexamined == isUnexamined
+                ? this
+                : new Lineage(
+                        isUndo, undone, importedFrom, isTimed, keepsDrift, isAutomatic, merged, given, unexamined);
     }
 
     /** Releases before 0.6.0 stored none. Their default comments tell it. */
@@ -85,6 +111,8 @@ public record Lineage(
                         + (isTimed ? " timed=true" : "")
                         + (keepsDrift ? " keeps-drift=true" : "")
                         + (isAutomatic ? " automatic=true" : "")
+                        + (consent.isNone() ? "" : " allows=" + consent)
+                        + (isUnexamined ? " unexamined=true" : "")
                         + (merged.isEmpty()
                                 ? ""
                                 : merged.stream()
@@ -108,6 +136,8 @@ public record Lineage(
                         .omitEmptyStrings()
                         .splitToStream(words.getOrDefault("merged", ""))
                         .map(path -> Path.parse(URLDecoder.decode(path, StandardCharsets.UTF_8)))
-                        .collect(Collectors.toUnmodifiableSet()));
+                        .collect(Collectors.toUnmodifiableSet()),
+                Consent.parse(words.getOrDefault("allows", "")),
+                words.containsKey("unexamined"));
     }
 }

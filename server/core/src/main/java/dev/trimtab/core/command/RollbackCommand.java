@@ -16,10 +16,11 @@ public record RollbackCommand(
         String idempotencyKey,
         boolean dryRun,
         Source source,
-        boolean noOverwrite) {
+        boolean noOverwrite,
+        Consent consent) {
     public RollbackCommand(
             Principal principal, long index, String comment, String idempotencyKey, boolean dryRun, Source source) {
-        this(principal, index, comment, idempotencyKey, dryRun, source, false);
+        this(principal, index, comment, idempotencyKey, dryRun, source, false, Consent.NONE);
     }
 
     /** Creates a rollback that somebody asks for. */
@@ -34,7 +35,12 @@ public record RollbackCommand(
     }
 
     public RollbackCommand withNoOverwrite(boolean wanted) {
-        return new RollbackCommand(principal, index, comment, idempotencyKey, dryRun, source, wanted);
+        return new RollbackCommand(principal, index, comment, idempotencyKey, dryRun, source, wanted, consent);
+    }
+
+    public RollbackCommand allowing(Consent more) {
+        return new RollbackCommand(
+                principal, index, comment, idempotencyKey, dryRun, source, noOverwrite, consent.and(more));
     }
 
     /** One that the server makes by itself, in the name of who made the transaction. */

@@ -1,6 +1,7 @@
 package dev.trimtab.core.commit;
 
 import dev.trimtab.core.admission.AdmissionChain;
+import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.candidate.Attempt;
 import dev.trimtab.core.candidate.Candidate;
 import dev.trimtab.core.candidate.CandidateBuilder;
@@ -17,6 +18,7 @@ import dev.trimtab.model.TargetId;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
@@ -63,8 +65,15 @@ final class Builders {
             boolean onlySupersedes = !candidate.changesAnything()
                     && decision.records().stream().anyMatch(one -> one.value().isPresent());
             if (!pending.command().dryRun() && (candidate.changesAnything() || onlySupersedes)) {
+                Optional<Set<TargetId>> unexamined = decision.source().mustPass(Check.EFFECTS)
+                        ? pending.examination().admit(candidate)
+                        : Optional.of(Set.of());
+                if (unexamined.isEmpty()) {
+                    pending.result().complete(new Attempt.Unexamined());
+                    return Optional.empty();
+                }
                 pending.stopwatch().validated();
-                return Optional.of(Built.of(candidate, decision.records(), now));
+                return Optional.of(Built.of(candidate, unexamined.get(), decision.records(), now));
             }
             return reply(Reply.of(
                     pending,

@@ -14,6 +14,7 @@ import dev.trimtab.core.log.history.Transaction;
 import dev.trimtab.core.log.history.TransactionCodec;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.model.TargetId;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -32,7 +33,7 @@ record Built(Candidate candidate, Transaction transaction, byte[] payload, List<
     /** The size limit of a candidate that shares a log entry with others. */
     static final int SMALL_BYTES_MAX = 96 << 10;
 
-    static Built of(Candidate candidate, List<RecordChange> records, Instant now) {
+    static Built of(Candidate candidate, Set<TargetId> unexamined, List<RecordChange> records, Instant now) {
         PendingCommand pending = candidate.pending();
         Command command = pending.command();
         var transaction = new Transaction(
@@ -42,7 +43,7 @@ record Built(Candidate candidate, Transaction transaction, byte[] payload, List<
                 command.principal().actor().account(),
                 command.comment(),
                 pending.key(),
-                candidate.changes(),
+                candidate.changes(unexamined),
                 command.comment().isEmpty() ? Set.of() : candidate.unchanged());
         return new Built(candidate, transaction, TransactionCodec.encode(transaction), records);
     }

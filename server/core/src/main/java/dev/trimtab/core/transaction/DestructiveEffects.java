@@ -1,6 +1,8 @@
 package dev.trimtab.core.transaction;
 
 import com.google.common.collect.Maps;
+import dev.trimtab.core.admission.AdmissionChain;
+import dev.trimtab.core.admission.SnapshotChange;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Principal;
@@ -16,6 +18,7 @@ import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.target.catalog.TargetCatalog;
+import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.model.TargetId;
@@ -23,7 +26,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -35,9 +37,13 @@ final class DestructiveEffects {
 
     private final Targets targets;
     private final Authorizer authorizer;
+    private final AdmissionChain admission;
+    private final EarlierCopies copies;
     private volatile @Nullable EffectSource source;
 
-    DestructiveEffects(Targets targets, Authorizer authorizer) {
+    DestructiveEffects(Targets targets, Authorizer authorizer, AdmissionChain admission, EarlierCopies copies) {
+        this.admission = admission;
+        this.copies = copies;
         this.targets = targets;
         this.authorizer = authorizer;
     }
@@ -46,7 +52,8 @@ final class DestructiveEffects {
         source = backends;
     }
 
-    @Nullable EffectSource source() {
+    @Nullable
+    EffectSource source() {
         return source;
     }
 
@@ -69,9 +76,54 @@ final class DestructiveEffects {
                                 + held.getFirst() + "'"));
     }
 
-    boolean arePossible(Set<TargetId> changed) {
+    boolean arePossible(Map<TargetId, TargetChange> changes) {
         EffectSource backends = source;
-        return backends != null && changed.stream().anyMatch(backends::mayHaveEffects);
+        return changes.entrySet().stream()
+                .anyMatch(change -> change.getKey().equals(TargetId.SYSTEM)
+                        || admission.knowsEffectsIn(change.getValue().model())
+                        || (backends != null && backends.mayHaveEffects(change.getKey())));
+    }
+
+    /** Whether the effects of a part have to be found outside the committer. New entries in {@code system}, such as targets, have none. */
+    boolean arePossibleAtBackends(Candidate.Part part) {
+        EffectSource backends = source;
+        TargetId target = part.tree().target();
+        return target.equals(TargetId.SYSTEM)
+                ? !part.edits().stream().allMatch(DestructiveEffects::addsEntry)
+                : backends != null && backends.mayHaveEffects(target);
+    }
+
+    private static boolean addsEntry(Edit edit) {
+        return edit.before() == null
+                && !edit.path().isRoot()
+                && !edit.path().elements().getLast().keys().isEmpty();
+    }
+
+    boolean hasUnknownBackend(TargetId target) {
+        EffectSource backends = source;
+        return backends != null && backends.hasUnknownBackend(target);
+    }
+
+    /** The effects that features name in a part. It calls no backend. */
+    List<DestructiveEffect> ofFeatures(Command command, Candidate.Part part) {
+        return isKnownToFeatures(part) ? admission.effects(trees(part), change(command, part)) : List.of();
+    }
+
+    boolean onlySuspends(Command command, Candidate.Part part) {
+        return isKnownToFeatures(part) && admission.onlySuspends(trees(part), change(command, part));
+    }
+
+    private boolean isKnownToFeatures(Candidate.Part part) {
+        return part.migrated().isEmpty()
+                && admission.knowsEffectsIn(part.tree().served().model().id());
+    }
+
+    private static SnapshotChange trees(Candidate.Part part) {
+        return new SnapshotChange(part.before(), part.after());
+    }
+
+    private static TargetChange change(Command command, Candidate.Part part) {
+        return part.change().with(command.lineageAt(part.tree().target()));
     }
 
     /** The operations that make a difference once more. */
@@ -119,18 +171,24 @@ final class DestructiveEffects {
     List<DestructiveEffect> of(
             Command command, Map<TargetId, Candidate.Part> parts, Map<TargetId, List<DestructiveEffect>> removals) {
         EffectSource backends = source;
-        if (backends == null || (removals.isEmpty() && !arePossible(parts.keySet()))) {
-            return List.of();
-        }
         Candidate.Part system = parts.get(TargetId.SYSTEM);
         List<DestructiveEffect> effects = new ArrayList<>();
-        new TreeMap<>(parts).forEach((target, part) -> {
+        (parts.size() > 1 ? new TreeMap<>(parts) : parts).forEach((target, part) -> {
             if (system != null && !target.equals(TargetId.SYSTEM) && !isConfigured(target, system)) {
                 effects.addAll(removals.getOrDefault(target, List.of()));
-            } else if (backends.mayHaveEffects(target) && part.migrated().isEmpty()) {
-                effects.addAll(backends.ofChange(part.before(), part.after(), command.lineageAt(target)));
+                return;
+            }
+            effects.addAll(ofFeatures(command, part));
+            if (backends != null
+                    && backends.mayHaveEffects(target)
+                    && part.migrated().isEmpty()) {
+                effects.addAll(backends.ofChange(
+                        part.before(), part.after(), change(command, part).lineage()));
             }
         });
+        if (system != null) {
+            effects.addAll(copies.effects(command.principal(), system));
+        }
         return effects;
     }
 
@@ -146,20 +204,28 @@ final class DestructiveEffects {
         new TreeMap<>(preview.targets()).forEach((target, after) -> {
             TargetSnapshot before =
                     targets.findLoaded(target).map(TargetView::snapshot).orElse(null);
-            if (backends == null || before == null || !backends.mayHaveEffects(target)) {
+            if (before == null) {
                 return;
             }
+            boolean asksBackends = backends != null && backends.mayHaveEffects(target);
+            TargetChange change = preview.changes().get(target);
             if (after.isEmpty()) {
-                effects.addAll(backends.ofRemoval(before, false, false));
+                effects.addAll(backends != null && asksBackends ? backends.ofRemoval(before, false, false) : List.of());
             } else if (after.get().model().equals(before.model())) {
-                effects.addAll(backends.ofChange(before, after.get(), Lineage.NONE));
+                if (change != null) {
+                    effects.addAll(admission.effects(new SnapshotChange(before, after.get()), change));
+                }
+                if (backends != null && asksBackends) {
+                    effects.addAll(
+                            backends.ofChange(before, after.get(), change == null ? Lineage.NONE : change.lineage()));
+                }
             }
         });
         return effects;
     }
 
     /**
-     * The effects as a principal may know them. Those at places that are hidden become one line for each target.
+     * The effects as a principal may know them. Those at places that are hidden become one line for each target and kind.
      *
      * @param changed by the same command; one of its own targets stands in for a target that the principal does not know
      */
@@ -169,12 +235,7 @@ final class DestructiveEffects {
                 .map(effect -> readable(principal, effect.target()).test(effect.path())
                         ? effect
                         : new DestructiveEffect(
-                                known(principal, effect.target(), changed),
-                                "",
-                                "",
-                                DestructiveEffect.Kind.UNKNOWN,
-                                Path.ROOT,
-                                HIDDEN))
+                                known(principal, effect.target(), changed), "", "", effect.kind(), Path.ROOT, HIDDEN))
                 .distinct()
                 .toList();
     }

@@ -38,11 +38,14 @@ record EarlierCopies(Models models, Targets targets, AdmissionChain admission, A
         NormalizedNode after = system.tip().getRootNode().dataAfter();
         List<TargetId> marked = withMoreMarks(author, system.edits(), before, after);
         return result.withNotices(
-                        result.notices().withWarnings(marked.isEmpty() ? List.of() : admission.copiesOf(marked)))
-                .withEffects(Stream.concat(
-                                result.effects().stream(),
-                                ofUnmarking(withMoreMarks(author, system.edits(), after, before)))
-                        .toList());
+                result.notices().withWarnings(marked.isEmpty() ? List.of() : admission.copiesOf(marked)));
+    }
+
+    /** The effects of the marks that a change of {@code system} takes back. */
+    List<DestructiveEffect> effects(Principal author, Candidate.Part system) {
+        var root = system.tip().getRootNode();
+        return ofUnmarking(withMoreMarks(author, system.edits(), root.dataAfter(), root.dataBefore()))
+                .toList();
     }
 
     /** The effects of the marks that a change set or a change request takes back. */

@@ -16,6 +16,11 @@ public interface EffectSource {
     /** Whether it is worth asking this source about a target. It answers at once. */
     boolean mayHaveEffects(TargetId target);
 
+    /** Whether a backend of the target has not answered yet, and so may turn out to be an adapter. Answers at once. */
+    default boolean hasUnknownBackend(TargetId target) {
+        return false;
+    }
+
     /** The destructive effects of a change, whether or not the adapters have it already. */
     List<DestructiveEffect> ofChange(TargetSnapshot before, TargetSnapshot after, Lineage lineage);
 

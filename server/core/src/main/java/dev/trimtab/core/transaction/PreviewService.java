@@ -84,9 +84,7 @@ public final class PreviewService {
 
     /** Returns the effects of somebody else's difference, which the principal has to judge and may not be allowed to make. */
     public List<DestructiveEffect> effects(Principal principal, Map<TargetId, TargetChange> changes) {
-        return effects.arePossible(changes.keySet()) || changes.containsKey(TargetId.SYSTEM)
-                ? effects(principal, preview(principal, changes))
-                : List.of();
+        return effects.arePossible(changes) ? effects(principal, preview(principal, changes)) : List.of();
     }
 
     /** The notices of somebody else's difference, as a dry run would give them to the principal. */

@@ -146,7 +146,9 @@ public final class RollbackService {
         rollback.requireOwnChanges();
         rollback.protectRemovedTargets();
         rollback.guardAgainstErasure(store, erasure);
-        Command command = rights.orProposal(rollback.command(request)).withNoOverwrite(request.noOverwrite());
+        Command command = rights.orProposal(rollback.command(request))
+                .withNoOverwrite(request.noOverwrite())
+                .allowing(request.consent());
         if (Maps.filterValues(transaction.targets(), change -> !change.isOnlyRendered()).keySet().stream()
                         .anyMatch(isGone)
                 || !rights.mayDoAll(command, Action.ROLLBACK)

@@ -10,6 +10,7 @@ import dev.trimtab.core.candidate.Answers;
 import dev.trimtab.core.candidate.Attempt;
 import dev.trimtab.core.candidate.Candidate;
 import dev.trimtab.core.candidate.Catalogs;
+import dev.trimtab.core.candidate.Examination;
 import dev.trimtab.core.candidate.OtherVersion;
 import dev.trimtab.core.candidate.PendingCommand;
 import dev.trimtab.core.candidate.RenderStates;
@@ -18,6 +19,8 @@ import dev.trimtab.core.candidate.Stopwatch;
 import dev.trimtab.core.candidate.UsedValues;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.Consent;
+import dev.trimtab.core.command.ConsentRequiredException;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.IdempotencyKey;
 import dev.trimtab.core.command.Objection;
@@ -28,6 +31,7 @@ import dev.trimtab.core.commit.CommitThread;
 import dev.trimtab.core.commit.Committer;
 import dev.trimtab.core.commit.IdempotencyKeys;
 import dev.trimtab.core.commit.TransactionSettings;
+import dev.trimtab.core.feed.SystemSection;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.log.checkpoint.CheckpointFolder;
@@ -84,6 +88,7 @@ public final class TransactionService implements AutoCloseable {
     private final ConfirmedCommits confirmedCommits;
     private final ClientArbitration arbitration;
     private final DestructiveEffects effects;
+    private final SystemSection<Map<String, Consent>> consents;
     private final OverwriteCheck overwrites;
     private final ChangeNotices notices;
     private final EarlierCopies earlierCopies;
@@ -133,10 +138,13 @@ public final class TransactionService implements AutoCloseable {
         this.queue = new CommitThread(committer, settings);
         this.confirmedCommits = new ConfirmedCommits(this, store, targets, authorizer, audit, clock);
         this.arbitration = new ClientArbitration(store, targets, earlierTargets, authorizer, committer.admission());
-        this.effects = new DestructiveEffects(targets, authorizer);
+        this.earlierCopies = new EarlierCopies(models, targets, committer.admission(), authorizer);
+        this.effects = new DestructiveEffects(targets, authorizer, committer.admission(), earlierCopies);
+        this.consents = new SystemSection<>(
+                models.system().model(), "consents", StandingConsents.class, StandingConsents::byUser);
         this.overwrites = new OverwriteCheck(targets, effects);
         this.notices = new ChangeNotices(targets, committer.admission(), effects, authorizer);
-        this.earlierCopies = new EarlierCopies(models, targets, committer.admission(), authorizer);
+
         this.previews = new PreviewService(
                 committer.previews(), rights, visible, notices, earlierCopies, settings.preparationsMax());
         this.rollbacks =
@@ -275,7 +283,7 @@ public final class TransactionService implements AutoCloseable {
         var stopwatch = new Stopwatch(index -> observations.forEach(one -> one.committed(index)));
         long shown = shown();
         try {
-            Command allowed = rights.orProposal(command);
+            Command allowed = rights.orProposal(command).allowing(standingConsent(command.principal()));
             if (allowed.noOverwrite() && !allowed.dryRun() && !isUsed(allowed.principal(), key)) {
                 requireNoOverwrite(allowed.asDryRun(), abandoned);
             }
@@ -295,12 +303,30 @@ public final class TransactionService implements AutoCloseable {
         }
     }
 
+    /** The effects that every change of a user or a program may have. */
+    public Consent standingConsent(Principal principal) {
+        return consents.in(targets).getOrDefault(principal.subject(), Consent.NONE);
+    }
+
+    /**
+     * Refuses a request that would lead to some effects later or in another way than by one commit, such as the start of a rollout.
+     *
+     * @throws ConsentRequiredException unless the request or the principal's standing consent allows all of them
+     */
+    public void requireConsent(Principal principal, Consent given, List<DestructiveEffect> found) {
+        List<DestructiveEffect> lacking = given.and(standingConsent(principal)).lackingFor(found);
+        if (!lacking.isEmpty()) {
+            throw new ConsentRequiredException(effects.seenBy(principal, lacking, Map.of()), given);
+        }
+    }
+
     private boolean isUsed(Principal principal, IdempotencyKey key) {
         return !key.isNone() && earlier(principal, key.text()).isPresent();
     }
 
     private void requireNoOverwrite(Command dryRun, BooleanSupplier abandoned) {
-        CommitResult whole = attempt(dryRun, rights.check(dryRun), IdempotencyKey.NONE, abandoned, new Stopwatch())
+        CommitResult whole = attempt(
+                        dryRun, rights.check(dryRun), IdempotencyKey.NONE, null, abandoned, new Stopwatch())
                 .result();
         overwrites.require(dryRun, whole.targets());
     }
@@ -357,10 +383,10 @@ public final class TransactionService implements AutoCloseable {
             BooleanSupplier abandoned,
             Stopwatch stopwatch) {
         stopwatch.authorized();
-        Map<TargetId, List<DestructiveEffect>> removals = effects.ofPossibleRemovals(command);
-        Made made = attempt(command, decoded, key, abandoned, stopwatch);
+        var consent = new ConsentCheck(effects, command);
+        Made made = attempt(command, decoded, key, consent, abandoned, stopwatch);
         Map<TargetId, Candidate.Part> parts = made.parts();
-        CommitResult seen = visible.of(command, made.result(), () -> effects.of(command, parts, removals));
+        CommitResult seen = visible.of(command, made.result(), () -> consent.effectsOf(parts));
         seen = earlierCopies.addTo(seen, command.principal(), parts.get(TargetId.SYSTEM));
         return command.dryRun() ? seen.withNotices(notices.of(command, seen.notices(), parts)) : seen;
     }
@@ -368,18 +394,27 @@ public final class TransactionService implements AutoCloseable {
     /** A result with everything in it, whoever may read it. */
     private record Made(CommitResult result, Map<TargetId, Candidate.Part> parts) {}
 
+    /** @param consent null only for a dry run */
     private Made attempt(
             Command command,
             Map<TargetId, PendingCommand.DecodedSteps> decoded,
             IdempotencyKey key,
+            @Nullable ConsentCheck consent,
             BooleanSupplier abandoned,
             Stopwatch stopwatch) {
         Revision base = revision(command);
         Answers answers = Answers.none();
         Set<TargetId> dependencies = Set.of();
         for (int i = 0; i <= settings.preparationsMax(); i++) {
-            var pending =
-                    new PendingCommand(command, key, decoded, answers, abandoned, new CompletableFuture<>(), stopwatch);
+            var pending = new PendingCommand(
+                    command,
+                    key,
+                    decoded,
+                    answers,
+                    consent == null ? Examination.EXEMPT : consent,
+                    abandoned,
+                    new CompletableFuture<>(),
+                    stopwatch);
             pending.dependencies().addAll(dependencies);
             dependencies = pending.dependencies();
             switch (queue.attempt(pending)) {
@@ -393,6 +428,9 @@ public final class TransactionService implements AutoCloseable {
                     }
                     answers = answers.with(questions);
                 }
+                case Attempt.Unexamined _ ->
+                    requireNonNull(consent)
+                            .examine(requireNonNull(pending.parts().get()));
                 case Attempt.RecordChanged(RecordChangedException conflict)
                 when conflict.isOf(command) -> throw conflict;
                 case Attempt.RecordChanged _,

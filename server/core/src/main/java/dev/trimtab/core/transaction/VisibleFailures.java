@@ -7,6 +7,7 @@ import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.PolicyDecision.Access;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.ConsentRequiredException;
 import dev.trimtab.core.command.Mistake;
 import dev.trimtab.core.command.MistakesException;
 import dev.trimtab.core.command.Objection;
@@ -41,6 +42,9 @@ record VisibleFailures(Authorizer authorizer) {
 
     /** A hidden target that only the renderer reaches is not named: the command's first target stands in. */
     FailureException of(Command command, FailureException thrown) {
+        if (thrown instanceof ConsentRequiredException) {
+            return thrown; // it names only what its author may read
+        }
         if (thrown instanceof MistakesException all) {
             return new MistakesException(of(command, all.failure()), of(command, all.mistakes()));
         }

@@ -2,6 +2,7 @@ package dev.trimtab.reviews.changerequest;
 
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.command.Consent;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Notices;
 import dev.trimtab.core.command.Preview;
@@ -197,6 +198,13 @@ public final class ChangeRequests {
         return view.status().isOpen() && !view.request().callsAction()
                 ? kernel.transactions().previews().effects(principal, requests.changes(view.request()))
                 : List.of();
+    }
+
+    /** The effects that the author of a request has allowed. Whoever commits the request need not allow them again. */
+    public Consent consent(ChangeRequest request) {
+        return requests.changes(request).values().stream()
+                .map(change -> change.lineage().consent())
+                .reduce(Consent.NONE, Consent::and);
     }
 
     /** The warnings that an open request would have now, and the values that it would leave without effect. */

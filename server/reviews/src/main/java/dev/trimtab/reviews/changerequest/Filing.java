@@ -1,9 +1,11 @@
 package dev.trimtab.reviews.changerequest;
 
+import com.google.common.collect.Maps;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.Source.Trait;
 import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.Consent;
 import dev.trimtab.core.command.Objection;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.log.StoredRecord;
@@ -73,15 +75,22 @@ public final class Filing {
     }
 
     /** Asks for the approval of what a change set changes now. An open request for the same difference is returned as it is. */
-    public View request(Principal author, String changeSet, String comment) {
-        return request(author, changeSet, comment, false);
+    public View request(Principal author, String changeSet, String comment, Consent consent) {
+        return request(author, changeSet, comment, consent, false);
     }
 
     /** Asks for the approval of a command. It is kept as a change set, unless that would make another difference, or is too large. */
     public View request(Command command) {
         return ofUndoAlone(command)
                 .or(() -> ofManyTargets(command))
-                .map(needed -> file(command.principal(), command.comment(), needed, null))
+                .map(needed -> file(
+                        command.principal(),
+                        command.comment(),
+                        needed.difference(),
+                        needed,
+                        null,
+                        null,
+                        command.consent()))
                 .map(stored -> new View(stored.request(), stored.status(), false, true))
                 .orElseGet(() -> requestAsChangeSet(command));
     }
@@ -137,7 +146,7 @@ public final class Filing {
             if (command.is(Trait.UNDO)) {
                 kernel.transactions().commit(command.asDryRun()); // fails if an erasure has missed the change set
             }
-            View view = request(author, id, comment, true);
+            View view = request(author, id, comment, command.consent(), true);
             Draft draft = view.request().draft();
             isUsed = draft != null && draft.id().equals(id);
             return view;
@@ -148,7 +157,7 @@ public final class Filing {
         }
     }
 
-    private View request(Principal author, String changeSet, String comment, boolean isTemporary) {
+    private View request(Principal author, String changeSet, String comment, Consent consent, boolean isTemporary) {
         ChangeRequests.checkComment(comment);
         // The version comes first: after an edit in between, the request is outdated.
         long version = changeSets
@@ -162,10 +171,12 @@ public final class Filing {
         String why = comment.isEmpty() ? review.set().title() : comment;
         var draft = new Draft(changeSet, version, isTemporary);
         Command command = new Command(author, review.set().operations(), why, "", Map.of(), true)
-                .withLineages(review.set().lineages());
+                .withLineages(review.set().lineages())
+                .allowing(consent);
         List<Objection> objections = kernel.transactions().commit(command).objections();
         Stored stored = propose(command, objections, draft)
-                .or(() -> Referral.among(objections).map(needed -> file(author, why, needed, draft)))
+                .or(() -> Referral.among(objections)
+                        .map(needed -> file(author, why, needed.difference(), needed, draft, null, consent)))
                 .orElseThrow(() -> ChangeRequests.precondition(
                         author.source().is(Trait.PROPOSES)
                                 ? "change set " + changeSet + " changes nothing"
@@ -200,7 +211,8 @@ public final class Filing {
                         difference,
                         Referral.among(objections).orElse(null),
                         draft,
-                        new Proposal(undoneBy(command), "")));
+                        new Proposal(undoneBy(command), ""),
+                        command.consent()));
     }
 
     private long undoneBy(Command command) {
@@ -213,7 +225,7 @@ public final class Filing {
     }
 
     Stored file(Principal author, String comment, Referral needed, @Nullable Draft draft) {
-        return file(author, comment, needed.difference(), needed, draft, null);
+        return file(author, comment, needed.difference(), needed, draft, null, Consent.NONE);
     }
 
     private synchronized Stored file(
@@ -222,7 +234,8 @@ public final class Filing {
             Difference difference,
             @Nullable Referral needed,
             @Nullable Draft draft,
-            @Nullable Proposal proposal) {
+            @Nullable Proposal proposal,
+            Consent consent) {
         SortedMap<String, Set<String>> rules = needed == null ? Collections.emptySortedMap() : needed.rules();
         Optional<Stored> open = same(author, difference, rules, proposal != null)
                 .filter(one -> one.status().isOpen())
@@ -248,7 +261,11 @@ public final class Filing {
                 needed == null ? Map.of() : needed.outputs(),
                 proposal,
                 difference.unchanged().stream().map(TargetId::value).sorted().toList());
-        requests.add(request, difference.changes());
+        requests.add(
+                request,
+                Maps.transformValues(
+                        difference.changes(),
+                        change -> change.with(change.lineage().with(consent, false))));
         return requests.find(request.id()).orElseThrow(() -> ChangeRequests.notFound(request.id()));
     }
 

@@ -92,6 +92,7 @@ record ChangeSetCommits(Drafts drafts, Reviews reviews, TransactionService trans
                         commit.dryRun() ? List.of() : List.of(RecordChange.remove(draft.record())))
                 .withLineages(draft.set().lineages())
                 .withNoOverwrite(commit.noOverwrite())
+                .allowing(commit.consent())
                 .awaiting(commit.confirmation());
     }
 }

@@ -5,6 +5,7 @@ import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Confirmation;
+import dev.trimtab.core.command.Consent;
 import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.MistakesException;
 import dev.trimtab.core.command.Operation;
@@ -333,9 +334,10 @@ public final class ChangeSets {
             boolean force,
             BooleanSupplier abandoned,
             @Nullable Confirmation confirmation,
-            boolean noOverwrite) {
+            boolean noOverwrite,
+            Consent consent) {
         public Commit(String comment, String idempotencyKey, boolean dryRun, boolean force, BooleanSupplier abandoned) {
-            this(comment, idempotencyKey, dryRun, force, abandoned, null, false);
+            this(comment, idempotencyKey, dryRun, force, abandoned, null, false, Consent.NONE);
         }
     }
 

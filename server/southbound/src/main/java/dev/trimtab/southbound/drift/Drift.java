@@ -167,7 +167,7 @@ public record Drift(
     }
 
     /** Whether the configuration still has what the backend was compared with. */
-    private static boolean isAsGiven(Edit edit, TargetSnapshot now) {
+    public static boolean isAsGiven(Edit edit, TargetSnapshot now) {
         Optional<String> configured = configured(edit, now);
         return edit instanceof Edit.Put put
                 ? configured.equals(Optional.of(put.json()))

@@ -66,6 +66,7 @@ final class AdapterDriver implements Driver, AutoCloseable {
     private final Deliveries deliveries;
     private final TransactionSequence sequence;
     private final ConfirmationGate gate;
+    private final ConsentGate consent;
 
     private boolean isEnrolled;
 
@@ -81,6 +82,7 @@ final class AdapterDriver implements Driver, AutoCloseable {
         this.deliveries = new Deliveries(context, backend);
         this.sequence = new TransactionSequence(context, backend);
         this.gate = new ConfirmationGate(context, backend);
+        this.consent = new ConsentGate(context, backend);
     }
 
     /** An adapter in a process of its own may also have got another configuration from somebody else. */
@@ -223,6 +225,7 @@ final class AdapterDriver implements Driver, AutoCloseable {
     @Override
     public Attempt plan(Command.MakePlan command) throws BackendRefusedException, BackendUnavailableException {
         Goal goal = command.goal();
+        consent.require(goal);
         Plan plan = plan(goal);
         BackendChange.Marks marks = plan.change().marks();
         boolean lacksPolicy =

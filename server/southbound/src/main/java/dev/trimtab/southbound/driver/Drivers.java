@@ -1,6 +1,7 @@
 package dev.trimtab.southbound.driver;
 
 import dev.trimtab.connections.proxy.Neighbours;
+import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.target.TargetSnapshot;
@@ -120,6 +121,20 @@ public final class Drivers implements AutoCloseable {
         } catch (BackendRefusedException | BackendUnavailableException e) {
             return Optional.of(List.of(BackendPreview.unknown(context.id(), String.valueOf(e.getMessage()))));
         }
+    }
+
+    /** The effects for which an adapter does not get a configuration, because nobody has allowed them. Empty if it cannot be asked. Blocks. */
+    public List<DestructiveEffect> heldBack(TargetSnapshot present) {
+        try {
+            return new ConsentGate(context, backend).lacking(present);
+        } catch (BackendRefusedException | BackendUnavailableException _) {
+            return List.of(); // nothing is accepted then, so delivery goes on holding it back
+        }
+    }
+
+    /** Lets delivery go on with the effects that {@link #heldBack} has named for this configuration. */
+    public void acceptEffects(TargetSnapshot present) {
+        new ConsentGate(context, backend).accept(present);
     }
 
     /** Whether a change is the undo of an adapter's import, which writes nothing. Does not block. */

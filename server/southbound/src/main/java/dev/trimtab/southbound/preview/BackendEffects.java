@@ -50,7 +50,18 @@ public final class BackendEffects implements EffectSource {
     public boolean mayHaveEffects(TargetId target) {
         return target.equals(TargetId.SYSTEM)
                 || (!targets.backends(target).isEmpty()
-                        && controllers.apply(target).stream().anyMatch(BackendController::mayHaveEffects));
+                        && controllers.apply(target).stream()
+                                .anyMatch(one -> one.mayHaveEffects()
+                                        || KnownDrift.of(one).isPresent()));
+    }
+
+    @Override
+    public boolean hasUnknownBackend(TargetId target) {
+        if (targets.backends(target).isEmpty()) {
+            return false;
+        }
+        List<BackendController> all = controllers.apply(target);
+        return all.isEmpty() || all.stream().anyMatch(one -> one.status().contact() == null);
     }
 
     @Override
@@ -65,7 +76,12 @@ public final class BackendEffects implements EffectSource {
                 .filter(backend -> backend.drivers()
                         .filter(one -> one.onlyReleases(lineage))
                         .isEmpty())
-                .flatMap(backend -> ask(backend, before, after, lineage.isUndo(), lineage.isTimed()).stream())
+                .filter(backend ->
+                        lineage.isUndo() || !lineage.isImportAt(backend.id().name())) // the backend has that already
+                .flatMap(backend -> Stream.concat(
+                        ask(backend, before, after, lineage.isUndo(), lineage.isTimed()).stream(),
+                        KnownDrift.of(backend).stream()
+                                .flatMap(drift -> drift.overwrittenBy(before, after, lineage).stream())))
                 .toList();
     }
 
@@ -216,8 +232,18 @@ public final class BackendEffects implements EffectSource {
                     .toList();
         } catch (BackendRefusedException | BackendUnavailableException e) {
             String text = "cannot tell what the change destroys: " + e.getMessage();
+            // No delivery follows the removal of a target, so nothing could hold that deletion back later.
             return List.of(
-                    new DestructiveEffect(before.target(), name, "", DestructiveEffect.Kind.UNKNOWN, Path.ROOT, text));
+                    after == null
+                            ? new DestructiveEffect(
+                                    before.target(),
+                                    name,
+                                    "",
+                                    DestructiveEffect.Kind.DELETE,
+                                    Path.ROOT,
+                                    "deletes all that the adapter has made, and " + text)
+                            : new DestructiveEffect(
+                                    before.target(), name, "", DestructiveEffect.Kind.UNKNOWN, Path.ROOT, text));
         }
     }
 }

@@ -13,6 +13,7 @@ import java.util.List;
  * @param imports the paths at which all was imported
  * @param partial the entries of which only the keys and the required leaves were
  * @param unshared the leaf-lists that were shared until a change wrote or deleted them as a whole
+ * @param accepted has the transaction up to which a person has accepted the effects that were held back
  */
 public record BackendRecords(
         DeviceMemory memory,
@@ -22,7 +23,8 @@ public record BackendRecords(
         ImportedPaths partial,
         ImportedPaths unshared,
         TrustedDevice trusted,
-        Table<String> unsaved) {
+        Table<String> unsaved,
+        Table<String> accepted) {
     public static final String OLD_HOLDS = "holds/";
     public static final String LOCATIONS = "locations/";
     public static final String SET_ASIDE = "services/set-aside/";
@@ -39,6 +41,7 @@ public record BackendRecords(
     static final String SERIALS = FACTS + "#serials/";
     static final String DIFFERENCES = FACTS + "#differences/";
     private static final String UNSAVED = FACTS + "#unsaved/";
+    private static final String ACCEPTED = FACTS + "#accepted/";
     private static final String REBOOTS = FACTS + "#reboots/";
 
     public BackendRecords(RecordStore store, BackendId backend) {
@@ -50,7 +53,8 @@ public record BackendRecords(
                 new ImportedPaths(store, PARTIAL, backend),
                 new ImportedPaths(store, UNSHARED, backend),
                 new TrustedDevice(store, backend),
-                new Table<>(store, UNSAVED + backend + "#", Codec.TEXT));
+                new Table<>(store, UNSAVED + backend + "#", Codec.TEXT),
+                new Table<>(store, ACCEPTED + backend + "#", Codec.TEXT));
     }
 
     /** The times of a device's last reboot. */
@@ -72,6 +76,7 @@ public record BackendRecords(
                 UNSHARED,
                 SERIALS,
                 DIFFERENCES,
+                ACCEPTED,
                 UNSAVED,
                 REBOOTS)) {
             new Table<>(store, prefix + target, Codec.BYTES)

@@ -3,6 +3,7 @@ package dev.trimtab.southbound.service;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.Consent;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.read.ReadService;
@@ -16,6 +17,7 @@ import dev.trimtab.southbound.backend.ReadOnlyBackend;
 import dev.trimtab.southbound.control.BackendController;
 import dev.trimtab.southbound.control.Backends;
 import dev.trimtab.southbound.drift.CorrectionPlan;
+import dev.trimtab.southbound.driver.Drivers;
 import dev.trimtab.southbound.hold.Hold;
 import dev.trimtab.southbound.hold.HostKeys;
 import dev.trimtab.southbound.observe.Observed;
@@ -25,6 +27,7 @@ import dev.trimtab.southbound.records.ManagementPolicy;
 import dev.trimtab.southbound.service.BackendDrift.VisibleDrift;
 import dev.trimtab.southbound.state.StateReport;
 import dev.trimtab.southbound.state.SystemHealth;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,6 +53,7 @@ public record BackendCorrections(Backends backends, ReadService reads, Transacti
      * @param freesValues whether pools may hand out again what the backends used at a restore
      * @param isOfMany whether the caller has not named the target. Only the holds after a restore or after observing end then
      * @param trusted the system behind an adapter, or the target's name for its device, that is the right one whoever answers; empty for none
+     * @param consent to the effects for which delivery holds a change back
      */
     public record Request(
             String backend,
@@ -57,11 +61,12 @@ public record BackendCorrections(Backends backends, ReadService reads, Transacti
             Access access,
             boolean mayDeleteMost,
             boolean isOfMany,
-            String trusted) {
+            String trusted,
+            Consent consent) {
         public static final Request OF_MANY = new Request("", false, Access.UNDECIDED, false, true);
 
         public Request(String backend, boolean freesValues, Access access, boolean mayDeleteMost, boolean isOfMany) {
-            this(backend, freesValues, access, mayDeleteMost, isOfMany, "");
+            this(backend, freesValues, access, mayDeleteMost, isOfMany, "", Consent.NONE);
         }
     }
 
@@ -137,6 +142,7 @@ public record BackendCorrections(Backends backends, ReadService reads, Transacti
                                 one.correctionPlan(visible.view().snapshot()).deletesMost())) {
             throw new Failure.FailedPrecondition(Observed.Compared.tooManyDeletes(target)).asException();
         }
+        acceptEffects(principal, visible.view().snapshot(), request, chosen);
         List<Path> withheld =
                 asksForAccess(request, chosen) ? withhold(principal, visible, request, chosen) : List.of();
         for (BackendController one : chosen) {
@@ -156,6 +162,19 @@ public record BackendCorrections(Backends backends, ReadService reads, Transacti
                     .asException();
         }
         return new Requested(holds, withheld);
+    }
+
+    /** A correction would deliver the changes that are held back, so it needs the consent that they lack. */
+    private void acceptEffects(
+            Principal principal, TargetSnapshot present, Request request, List<BackendController> chosen) {
+        Map<Drivers, List<DestructiveEffect>> heldBack = new LinkedHashMap<>();
+        chosen.forEach(one -> one.drivers().ifPresent(drivers -> heldBack.put(drivers, drivers.heldBack(present))));
+        heldBack.values().removeIf(List::isEmpty);
+        transactions.requireConsent(
+                principal,
+                request.consent(),
+                heldBack.values().stream().flatMap(List::stream).toList());
+        heldBack.keySet().forEach(drivers -> drivers.acceptEffects(present));
     }
 
     /** Names the backends that a correction skips; empty for none. */

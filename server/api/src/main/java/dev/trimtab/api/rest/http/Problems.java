@@ -1,6 +1,10 @@
 package dev.trimtab.api.rest.http;
 
+import dev.trimtab.contract.common.ApiEffectDto;
 import dev.trimtab.core.command.BlockedException;
+import dev.trimtab.core.command.Consent;
+import dev.trimtab.core.command.ConsentRequiredException;
+import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import io.javalin.config.RoutesConfig;
@@ -14,6 +18,7 @@ import org.slf4j.LoggerFactory;
 public final class Problems {
     private static final Logger log = LoggerFactory.getLogger(Problems.class);
 
+    private static final int EFFECTS_MAX = 1000;
     private static final String BEARER = "Bearer realm=\"trimtab\"";
     private static final String BASIC = "Basic realm=\"trimtab\", charset=\"UTF-8\"";
 
@@ -25,6 +30,7 @@ public final class Problems {
             Problem problem = of(e.failure(), ctx).with("check", e.check().word());
             write(ctx, e.branch().isEmpty() ? problem : problem.with("branch", e.branch()));
         });
+        routes.exception(ConsentRequiredException.class, (e, ctx) -> write(ctx, of(e)));
         routes.exception(ProblemException.class, (e, ctx) -> write(ctx, e.problem()));
         routes.exception(HttpResponseException.class, (e, ctx) -> {
             e.getDetails().forEach((name, value) -> allow(ctx, name, value));
@@ -33,6 +39,30 @@ public final class Problems {
         routes.exception(
                 ClientLeftException.class, (e, _) -> log.atDebug().setCause(e).log("a client has left"));
         routes.exception(Exception.class, (e, ctx) -> write(ctx, of(new Failure.Internal(e))));
+    }
+
+    private static Problem of(ConsentRequiredException refusal) {
+        String detail =
+                refusal.failure().message() + ": add ?" + Consent.OPTION + "=" + refusal.needed() + " to the URL";
+        return Problem.of(409, "consent-required", "The change has effects that the request does not allow", detail)
+                .with("check", refusal.check().word())
+                .with(
+                        "effects",
+                        refusal.effects().stream()
+                                .limit(EFFECTS_MAX)
+                                .map(Problems::dto)
+                                .toList())
+                .with(Consent.OPTION, refusal.needed().words());
+    }
+
+    public static ApiEffectDto dto(DestructiveEffect effect) {
+        return new ApiEffectDto(
+                effect.target().value(),
+                effect.backend(),
+                effect.system(),
+                effect.kind().toString(),
+                effect.path().toString(),
+                effect.text());
     }
 
     /** A conditional request that failed on its condition has a status of its own: RFC 9110 section 15.5.13. */

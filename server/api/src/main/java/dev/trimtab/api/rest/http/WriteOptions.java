@@ -3,8 +3,10 @@ package dev.trimtab.api.rest.http;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.command.Confirmation;
+import dev.trimtab.core.command.Consent;
 import io.javalin.http.Context;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -21,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param proposes whether it becomes a proposal, although its author may be allowed to commit it
  * @param undoIfRefused whether the whole transaction is undone if a backend refuses it meanwhile
  * @param noOverwrite whether it is refused if it may overwrite a value that somebody else has set at a backend
+ * @param consent the destructive effects that it may have
  * @param confirmation null unless the change is undone if nobody confirms it in time
  * @param abandoned whether the client has left, so that nobody waits for the answer
  */
@@ -33,11 +36,12 @@ public record WriteOptions(
         Optional<Duration> patience,
         boolean undoIfRefused,
         boolean noOverwrite,
+        Consent consent,
         @Nullable Confirmation confirmation,
         BooleanSupplier abandoned) {
     public static final String CONFIRM_WITHIN = "confirm-within";
     public static final Set<String> PARAMETERS =
-            Set.of("dry-run", "propose", "comment", "undo-if-refused", "no-overwrite", CONFIRM_WITHIN);
+            Set.of("dry-run", "propose", "comment", "undo-if-refused", "no-overwrite", Consent.OPTION, CONFIRM_WITHIN);
 
     /** The parameters of every change, and those of one kind of change. */
     public static Set<String> parametersAnd(String... others) {
@@ -62,6 +66,7 @@ public record WriteOptions(
                 undoes ? patience.or(() -> Optional.of(settings.waitDefault())) : patience,
                 undoes,
                 query.truth("no-overwrite", false),
+                consent(query),
                 confirmWithin(query)
                         .map(within -> new Confirmation(newId(), within))
                         .orElse(null),
@@ -70,6 +75,10 @@ public record WriteOptions(
 
     public static boolean requestsApproval(Context ctx) {
         return preferences(header(ctx, "Prefer")).anyMatch("request-approval"::equalsIgnoreCase);
+    }
+
+    public static Consent consent(Query query) {
+        return Consent.parse(Objects.requireNonNullElse(query.text(Consent.OPTION), ""));
     }
 
     /** The time that a commit is to wait for its confirmation. */
@@ -124,6 +133,7 @@ public record WriteOptions(
                 patience,
                 undoIfRefused,
                 noOverwrite,
+                consent,
                 confirmation,
                 abandoned);
     }
@@ -138,6 +148,22 @@ public record WriteOptions(
                 Optional.of(duration),
                 undoIfRefused,
                 noOverwrite,
+                consent,
+                confirmation,
+                abandoned);
+    }
+
+    public WriteOptions allowing(Consent more) {
+        return new WriteOptions(
+                comment,
+                idempotencyKey,
+                dryRun,
+                requestsApproval,
+                proposes,
+                patience,
+                undoIfRefused,
+                noOverwrite,
+                consent.and(more),
                 confirmation,
                 abandoned);
     }
@@ -152,6 +178,7 @@ public record WriteOptions(
                 patience,
                 undoIfRefused,
                 noOverwrite,
+                consent,
                 confirmation,
                 abandoned);
     }

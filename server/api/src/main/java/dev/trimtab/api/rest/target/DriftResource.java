@@ -59,7 +59,8 @@ public record DriftResource(BackendService backends, Changes changes) {
                 },
                 call.query().truth("delete-most", false),
                 isOfMany,
-                call.query().text("trust", ""));
+                call.query().text("trust", ""),
+                WriteOptions.consent(call.query()));
     }
 
     private DriftDto dto(Principal principal, TargetId target, List<VisibleDrift> all) {

@@ -126,6 +126,7 @@ public record SelectedBackendsResource(
                 Optional.empty(),
                 false,
                 false,
+                given.consent(),
                 null,
                 () -> false);
         CommitResult result = changes.takeOver(principal, change, options);

@@ -4,6 +4,7 @@ import static dev.trimtab.api.rest.http.Dtos.each;
 import static dev.trimtab.api.rest.http.Dtos.nullIfEmpty;
 
 import dev.trimtab.api.rest.call.Call;
+import dev.trimtab.api.rest.http.WriteOptions;
 import dev.trimtab.contract.common.ApiTargetChangeDto;
 import dev.trimtab.contract.reviews.ApprovalCommentDto;
 import dev.trimtab.contract.reviews.ApprovalDecisionDto;
@@ -83,8 +84,8 @@ public record ChangeRequestResource(
     public ApprovalDto request(Call<NewChangeRequestDto> call) {
         NewChangeRequestDto body = call.largeBody();
         Principal author = body.proposeOr(false) ? call.principal().as(Source.PROPOSAL) : call.principal();
-        View view = ChangeSetResource.explaining(
-                () -> requests.filing().request(author, body.changeSet(), body.commentOr("")));
+        View view = ChangeSetResource.explaining(() -> requests.filing()
+                .request(author, body.changeSet(), body.commentOr(""), WriteOptions.consent(call.query())));
         var location = isApprovals ? ReviewsApi.GET_APPROVAL : ReviewsApi.GET_CHANGE_REQUEST;
         call.ctx().header("Location", location.url(view.request().id()));
         return whole(call.principal(), view);
@@ -123,7 +124,7 @@ public record ChangeRequestResource(
                             + (draft == null ? ", by sending the same " + request.noun() + " again" : ""))
                     .asException();
         }
-        sets.commit(call, draft.id(), request.comment());
+        sets.commit(call, draft.id(), request.comment(), requests.consent(request));
     }
 
     public ApprovalDto decide(Call<ApprovalCommentDto> call, boolean approves) {

@@ -20,6 +20,7 @@ import dev.trimtab.contract.reviews.ReviewDto;
 import dev.trimtab.contract.reviews.ReviewsApi;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.Consent;
 import dev.trimtab.core.command.MistakesException;
 import dev.trimtab.core.command.Notices;
 import dev.trimtab.core.command.Objection;
@@ -159,11 +160,10 @@ public record ChangeSetResource(ChangeSets sets, ChangeRequests changeRequests, 
                         .orElse(null));
     }
 
-    /** Commits a change set. Its comment is that of the request, or else {@code usualComment}, or else its title. */
-    public void commit(Call<?> call, String id, String usualComment) {
+    /** Commits a change set. Its comment is that of the request, or else {@code usualComment}, or else its title. It has the consent of the request, and {@code carried}. */
+    public void commit(Call<?> call, String id, String usualComment, Consent carried) {
         Principal principal = call.principal();
-        WriteOptions options = changes.options(call);
-
+        WriteOptions options = changes.options(call).allowing(carried);
         var commit = new ChangeSets.Commit(
                 comment(call, options, usualComment),
                 options.idempotencyKey(),
@@ -171,7 +171,8 @@ public record ChangeSetResource(ChangeSets sets, ChangeRequests changeRequests, 
                 call.query().truth("force", false),
                 options.abandoned(),
                 options.confirmation(),
-                options.noOverwrite());
+                options.noOverwrite(),
+                options.consent());
         CommitResult result = explaining(() -> Changes.orRequest(
                 options,
                 () -> sets.commit(
@@ -179,7 +180,7 @@ public record ChangeSetResource(ChangeSets sets, ChangeRequests changeRequests, 
                         id,
                         commit,
                         made -> changes.undoneIfRefused(principal, made, options)),
-                () -> changeRequests.filing().request(principal, id, commit.comment())));
+                () -> changeRequests.filing().request(principal, id, commit.comment(), commit.consent())));
         changes.answerWithTransaction(call, result, options);
     }
 

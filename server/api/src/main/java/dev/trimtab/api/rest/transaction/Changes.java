@@ -133,6 +133,7 @@ public final class Changes {
                             expected,
                             options.dryRun())
                     .withNoOverwrite(options.noOverwrite())
+                    .allowing(options.consent())
                     .awaiting(options.confirmation());
         }
     }
@@ -231,7 +232,8 @@ public final class Changes {
     CommitResult rollBack(Principal principal, long index, WriteOptions options) {
         var request = new RollbackCommand(
                         options.author(principal), index, options.comment(), options.idempotencyKey(), options.dryRun())
-                .withNoOverwrite(options.noOverwrite());
+                .withNoOverwrite(options.noOverwrite())
+                .allowing(options.consent());
         CommitResult result = orRequest(
                 options,
                 () -> transactions.rollbacks().rollBack(request, options.confirmation(), options.abandoned()),
@@ -414,7 +416,8 @@ public final class Changes {
     }
 
     /** The drift at the places of a dry run's operations; null for none. */
-    @Nullable List<ApiPlaceDriftDto> drift(Principal principal, List<Operation> operations, CommitResult tried) {
+    @Nullable
+    List<ApiPlaceDriftDto> drift(Principal principal, List<Operation> operations, CommitResult tried) {
         return nullIfEmpty(each(
                 backends.drift().at(principal, operations, tried.targets()),
                 one -> new ApiPlaceDriftDto(one.target().value(), TransactionJson.edits(one.edits()))
@@ -423,7 +426,8 @@ public final class Changes {
     }
 
     /** The destructive effects of a valid change set; null for none. */
-    @Nullable List<ApiEffectDto> effects(Principal principal, Preview preview) {
+    @Nullable
+    List<ApiEffectDto> effects(Principal principal, Preview preview) {
         return TransactionJson.effects(transactions.previews().effects(principal, preview));
     }
 

@@ -171,7 +171,10 @@ public record ImportFirst(PriorImports imports, TransactionService transactions,
 
     /** Commits the imports, unless the change would be refused after them. */
     Committed commit(Changes.Request request, List<Import> all) {
-        var _ = tryOut(request, all);
+        transactions.requireConsent(
+                request.principal(),
+                request.options().consent(),
+                tryOut(request, all).result().effects());
         CommitResult result = imports.commit(
                 all,
                 () -> transactions.commit(

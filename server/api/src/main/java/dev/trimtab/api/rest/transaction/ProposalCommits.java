@@ -4,6 +4,7 @@ import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.WriteOptions;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.Consent;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.reviews.changerequest.ChangeRequest;
@@ -16,8 +17,8 @@ import java.util.Optional;
 
 /** Commits a proposal in its reviewer's name. */
 record ProposalCommits(ChangeRequests requests, Changes changes) {
-    private static final WriteOptions DRY_RUN =
-            new WriteOptions("", "", true, false, false, Optional.empty(), false, false, null, () -> false);
+    private static final WriteOptions DRY_RUN = new WriteOptions(
+            "", "", true, false, false, Optional.empty(), false, false, Consent.NONE, null, () -> false);
 
     void commit(Call<?> call, View view) {
         ChangeRequest request = view.request();
@@ -26,8 +27,9 @@ record ProposalCommits(ChangeRequests requests, Changes changes) {
         if (!changes.isKeyUsed(principal, given)) {
             ChangeRequests.requireOpen(request.id(), view.status());
         }
-        WriteOptions options =
-                given.commented(Proposals.credited(request, ChangeSetResource.comment(call, given, request.comment())));
+        WriteOptions options = given.commented(
+                        Proposals.credited(request, ChangeSetResource.comment(call, given, request.comment())))
+                .allowing(requests.consent(request));
         try {
             changes.answerWithTransaction(call, make(principal, request, options), options);
         } catch (FailureException e) {

@@ -5,6 +5,7 @@ import static dev.trimtab.api.rest.http.Dtos.nullIfEmpty;
 import static dev.trimtab.api.rest.http.Dtos.nullIfFalse;
 import static dev.trimtab.api.rest.http.Dtos.raw;
 
+import dev.trimtab.api.rest.http.Problems;
 import dev.trimtab.contract.common.ApiBackendStatusDto;
 import dev.trimtab.contract.common.ApiEditDto;
 import dev.trimtab.contract.common.ApiEffectDto;
@@ -179,15 +180,7 @@ public record TransactionJson(Backends backends, PastService past) {
 
     /** Returns null if there are no effects. */
     public static @Nullable List<ApiEffectDto> effects(List<DestructiveEffect> effects) {
-        return nullIfEmpty(each(
-                effects,
-                one -> new ApiEffectDto(
-                        one.target().value(),
-                        one.backend(),
-                        one.system(),
-                        one.kind().toString(),
-                        one.path().toString(),
-                        one.text())));
+        return nullIfEmpty(each(effects, Problems::dto));
     }
 
     /** Returns null if there are no transfers. */

@@ -1,0 +1,123 @@
+package dev.trimtab.southbound.driver;
+
+import dev.trimtab.core.command.Consent;
+import dev.trimtab.core.command.ConsentRequiredException;
+import dev.trimtab.core.command.DestructiveEffect;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.tree.TreeEdits;
+import dev.trimtab.southbound.backend.Backend;
+import dev.trimtab.southbound.backend.Backend.SystemEffect;
+import dev.trimtab.southbound.backend.BackendRefusedException;
+import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.plan.Goal;
+import dev.trimtab.southbound.records.BackendContext;
+import dev.trimtab.southbound.records.LoggedChange;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Keeps a destructive effect from an adapter unless its transaction has allowed it. Most transactions have passed that check before their
+ * commit. This class examines the others, such as those that were committed while the adapter was away. Thread-safe. Source: ADR 168.
+ */
+final class ConsentGate {
+    /** Each transaction that is examined costs a call. The effects of older ones count as not allowed. */
+    private static final int EXAMINED_MAX = 100;
+
+    private final BackendContext context;
+    private final Backend backend;
+
+    ConsentGate(BackendContext context, Backend backend) {
+        this.context = context;
+        this.backend = backend;
+    }
+
+    /** Refuses a goal with an effect that nobody has allowed. The reason names the two ways on. */
+    void require(Goal goal) throws BackendRefusedException, BackendUnavailableException {
+        if (!backend.features().hasEffects()) {
+            return;
+        }
+        List<DestructiveEffect> lacking = lacking(goal.to(), goal.changes(context));
+        if (!lacking.isEmpty()) {
+            throw new BackendRefusedException("the change is held back, because nobody has allowed its effects. "
+                    + ConsentRequiredException.summary(lacking)
+                    + ". Undo the change, or accept the effects: trimtab drift "
+                    + context.id().target() + " --correct --" + Consent.OPTION + " " + Consent.to(lacking));
+        }
+    }
+
+    /** Returns the effects that hold a configuration back. Blocks. */
+    List<DestructiveEffect> lacking(TargetSnapshot next) throws BackendRefusedException, BackendUnavailableException {
+        return backend.features().hasEffects()
+                ? lacking(
+                        next,
+                        context.log().between(context.sent().confirmed().map(TargetSnapshot::revision), next, Map.of()))
+                : List.of();
+    }
+
+    /** Notes that a person has accepted the effects of all changes up to a configuration. */
+    void accept(TargetSnapshot upTo) {
+        context.records().accepted().put("", Long.toString(upTo.transaction()));
+    }
+
+    /** The newest change that has an effect decides whether that effect is allowed. */
+    private List<DestructiveEffect> lacking(TargetSnapshot next, List<LoggedChange> changes)
+            throws BackendRefusedException, BackendUnavailableException {
+        TargetSnapshot confirmed = context.sent()
+                .confirmed()
+                .filter(one -> one.model().equals(next.model()))
+                .orElse(null);
+        if (confirmed == null || changes.stream().noneMatch(this::isUndecided)) {
+            return List.of();
+        }
+        var query = new EffectQuery(backend, context.sent());
+        boolean isUndo = changes.stream().allMatch(one -> one.lineage().isUndo());
+        List<SystemEffect> open = new ArrayList<>(query.of(confirmed, next, isUndo));
+        List<SystemEffect> lacking = new ArrayList<>();
+        TargetSnapshot after = next;
+        for (int i = changes.size() - 1; i >= 0 && !open.isEmpty(); i--) {
+            LoggedChange change = changes.get(i);
+            if (changes.size() - i > EXAMINED_MAX) {
+                lacking.addAll(open);
+                break;
+            }
+            TargetSnapshot before =
+                    Nodes.edited(after, TreeEdits.reverse(change.change().edits()));
+            List<SystemEffect> own = changes.size() == 1
+                    ? List.copyOf(open)
+                    : query.of(before, after, change.lineage().isUndo());
+            for (SystemEffect effect : List.copyOf(open)) {
+                if (own.stream().anyMatch(one -> isSame(one, effect))) {
+                    open.remove(effect);
+                    if (isUndecided(change) && !change.lineage().consent().allows(effect.kind())) {
+                        lacking.add(effect);
+                    }
+                }
+            }
+            after = before;
+        }
+        return lacking.stream()
+                .map(one -> new DestructiveEffect(
+                        next.target(), context.id().name(), one.system(), one.kind(), one.path(), one.text()))
+                .toList();
+    }
+
+    private boolean isUndecided(LoggedChange change) {
+        return change.lineage().isUnexamined()
+                && !change.isImportAt(context.id())
+                && change.transaction()
+                        > context.records()
+                                .accepted()
+                                .get("")
+                                .map(Long::parseLong)
+                                .orElse(0L);
+    }
+
+    /** The text of an effect may depend on the time at which it is asked for. */
+    private static boolean isSame(SystemEffect one, SystemEffect other) {
+        return one.system().equals(other.system())
+                && one.kind() == other.kind()
+                && one.path().equals(other.path());
+    }
+}

@@ -1,0 +1,76 @@
+package dev.trimtab.southbound.preview;
+
+import com.google.common.base.Ascii;
+import dev.trimtab.core.command.DestructiveEffect;
+import dev.trimtab.core.command.Lineage;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.southbound.control.BackendController;
+import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.diff.UserOrder;
+import dev.trimtab.southbound.drift.Drift;
+import dev.trimtab.southbound.records.ManagementPolicy;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds the values of others that a change overwrites, from the last comparison of one backend. It reads no backend. Source: ADR 168. */
+record KnownDrift(BackendController backend, Drift drift) {
+    private static final int VALUE_MAX = 80;
+
+    /** Empty where no change can overwrite anybody: the policy would overwrite the drift anyway, or the backend gets no changes. */
+    static Optional<KnownDrift> of(BackendController backend) {
+        return backend.findings()
+                .flatMap(found -> found.last().drift())
+                .filter(drift -> drift.count() > 0 && !drift.hasLostMost())
+                .filter(_ -> !ManagementPolicy.of(backend.connection()).correctsDrift()
+                        && !backend.connection().isObserved()
+                        && !backend.hold().isOn())
+                .map(drift -> new KnownDrift(backend, drift));
+    }
+
+    List<DestructiveEffect> overwrittenBy(TargetSnapshot before, TargetSnapshot after, Lineage lineage) {
+        if (lineage.keepsDrift() || lineage.isImportAt(backend.id().name())) {
+            return List.of();
+        }
+        return Stream.concat(
+                        drift.edits().stream()
+                                .filter(edit -> !drift.leftovers().contains(edit.path())
+                                        && Nodes.isKnown(before.model(), edit.path())
+                                        && Drift.isAsGiven(edit, before)),
+                        drift.unfit().stream())
+                .filter(edit -> !lineage.merged().contains(edit.path()))
+                .flatMap(edit -> Nodes.instance(before.model(), edit.path())
+                        .filter(at -> overwrites(edit, at, before, after))
+                        .map(at -> effect(edit, at, before))
+                        .stream())
+                .toList();
+    }
+
+    /** A change to the value that the backend has already overwrites nothing. */
+    private static boolean overwrites(Edit difference, Instance at, TargetSnapshot before, TargetSnapshot after) {
+        if (UserOrder.isList(at)) {
+            return UserOrder.differs(before, after, at.path());
+        }
+        return !UserOrder.isSame(
+                        before.read(at.id()).orElse(null), after.read(at.id()).orElse(null))
+                && !Nodes.json(after, at.path()).equals(Optional.ofNullable(difference.before()));
+    }
+
+    private DestructiveEffect effect(Edit difference, Instance at, TargetSnapshot before) {
+        String place = before.masked(at.path().toString());
+        String value = difference.before();
+        String text;
+        if (value == null) {
+            text = "writes " + place + ", which somebody has deleted at the backend";
+        } else if (Nodes.isValue(at.schema()) && !at.schema().hasSecrets()) {
+            text = "overwrites " + place + ", which somebody has set to " + Ascii.truncate(value, VALUE_MAX, "...")
+                    + " at the backend";
+        } else {
+            text = "overwrites " + place + ", which somebody has changed at the backend";
+        }
+        return new DestructiveEffect(
+                before.target(), backend.id().name(), "", DestructiveEffect.Kind.OVERWRITE, at.path(), text);
+    }
+}
