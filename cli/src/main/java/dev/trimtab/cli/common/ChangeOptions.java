@@ -1,7 +1,11 @@
 package dev.trimtab.cli.common;
 
+import dev.trimtab.client.Answer;
+import dev.trimtab.client.ApiClient;
 import dev.trimtab.client.ApiRequest;
 import dev.trimtab.client.WrongInputException;
+import dev.trimtab.contract.common.ApiChangeDto;
+import dev.trimtab.contract.common.ApiEffectDto;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,8 +50,8 @@ public final class ChangeOptions extends Arguments {
             flag("--propose", "commits nothing; the change waits for another person to commit it; see 'requests'");
 
     private final Supplier<Boolean> yes = flag(
-            "-y, --yes",
-            "does not ask for confirmation, even before it overwrites somebody's value or has an effect that an undo cannot repair");
+            "-y, --yes", "does not ask for confirmation, and allows the destructive effects that the preview lists");
+    private final ConsentOption consent = options(new ConsentOption());
 
     /** The dry run that comes before a question. */
     ApiRequest forPlan(ApiRequest request) {
@@ -56,6 +60,37 @@ public final class ChangeOptions extends Arguments {
 
     private ApiRequest guarded(ApiRequest request) {
         return noOverwrite.get() ? request.query("no-overwrite", "true") : request;
+    }
+
+    /** Allows what a preview lists: its effects, and the values of others that it has found at devices. */
+    void agreeTo(ApiChangeDto preview) {
+        consent.agreeTo(preview.effectsOrEmpty());
+        if (overwrites(preview)) {
+            consent.agreeToOverwrite();
+        }
+    }
+
+    /** Whether {@code --allow-effects} covers all harm that a preview lists. */
+    boolean allows(ApiChangeDto preview) {
+        return consent.allowsAll(preview.effectsOrEmpty().stream()
+                        .map(ApiEffectDto::kind)
+                        .toList())
+                && (!overwrites(preview) || consent.allowsAll(List.of("overwrite")));
+    }
+
+    private static boolean overwrites(ApiChangeDto preview) {
+        return preview.previewsOrEmpty().stream()
+                .anyMatch(one -> !one.conflictsOrEmpty().isEmpty());
+    }
+
+    /** Sends a change with everything that the options ask for. */
+    public Answer send(ApiClient api, ApiRequest request) {
+        return consent.send(api, apply(request), yes());
+    }
+
+    /** Sends the request that starts a rollout or a verified change. */
+    public Answer start(ApiClient api, ApiRequest request) {
+        return consent.send(api, guarded(identified(request)), yes());
     }
 
     boolean yes() {
@@ -73,11 +108,11 @@ public final class ChangeOptions extends Arguments {
 
     /** Whether an option is given that only makes sense for a single transaction. */
     public boolean isOfOneTransaction() {
-        return waits() || confirmSeconds.get() > 0 || proposes.get() || noOverwrite.get();
+        return waits() || confirmSeconds.get() > 0 || proposes.get();
     }
 
     /** The request with the comment and an idempotency key. */
-    public ApiRequest identified(ApiRequest request) {
+    private ApiRequest identified(ApiRequest request) {
         return commented(request)
                 .header(
                         "Idempotency-Key",
@@ -89,8 +124,7 @@ public final class ChangeOptions extends Arguments {
         return comment.get().isEmpty() ? request : request.query("comment", comment.get());
     }
 
-    /** The request with everything that the options ask for. */
-    public ApiRequest apply(ApiRequest given) {
+    private ApiRequest apply(ApiRequest given) {
         if (proposes.get() && (waits() || confirmSeconds.get() > 0)) {
             throw new WrongInputException(
                     "--propose cannot be used with --wait, --undo-if-refused or --confirm-within; whoever commits the proposal can give those");

@@ -12,6 +12,7 @@ import dev.trimtab.contract.common.ApiChangeDto;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Sends a change, and prints what it led to. */
 public final class ChangeOutput extends Arguments {
@@ -64,26 +65,32 @@ public final class ChangeOutput extends Arguments {
 
     /** Makes a change and gives the exit code. A person at a terminal is asked first if it overwrites or destroys something. */
     public int make(ApiClient api, ApiRequest request, ChangeOptions options) throws IOException {
-        if (terminal.isInteractive() && forPeople() && !options.dryRun() && !options.yes()) {
-            List<String> harm = harm(api, request, options);
-            harm.forEach(terminal.out()::println);
-            if (!harm.isEmpty() && !agrees()) {
+        ApiChangeDto preview =
+                terminal.isInteractive() && !options.dryRun() && !options.yes() ? preview(api, request, options) : null;
+        if (preview != null && !options.allows(preview)) {
+            show(printer.harm(preview));
+            if (!agrees()) {
                 return ExitCode.REFUSED;
             }
+            options.agreeTo(preview);
         }
-        return print(api.send(options.apply(request)), options);
+        return print(options.send(api, request), options);
     }
 
-    /** What is wrong with the request is for the real one to say: that may repeat an earlier one, or ask for an approval. */
-    private List<String> harm(ApiClient api, ApiRequest request, ChangeOptions options) {
+    /** Prints what a person has to see before a question. Standard output stays one document for {@code -o json}. */
+    void show(List<String> lines) {
+        lines.forEach((forPeople() ? terminal.out() : terminal.err())::println);
+    }
+
+    /** Returns null if the request is wrong. The real request says why: it may repeat an earlier one, or ask for an approval. */
+    private @Nullable ApiChangeDto preview(ApiClient api, ApiRequest request, ChangeOptions options) {
         try {
-            return printer.harm(
-                    ApiChangeDto.of(api.send(options.forPlan(request)).body()));
+            return ApiChangeDto.of(api.send(options.forPlan(request)).body());
         } catch (RefusedException e) {
             if (e.problem().status() >= 500 || e.problem().status() == 429) {
                 throw e;
             }
-            return List.of();
+            return null;
         }
     }
 

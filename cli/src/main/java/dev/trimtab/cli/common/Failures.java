@@ -11,6 +11,7 @@ import dev.trimtab.client.Problem;
 import dev.trimtab.client.Problem.Violation;
 import dev.trimtab.client.RefusedException;
 import dev.trimtab.client.WrongInputException;
+import dev.trimtab.contract.common.ApiEffectDto;
 import dev.trimtab.contract.common.ApiTargetChangeDto;
 import java.io.PrintWriter;
 import java.net.HttpURLConnection;
@@ -127,6 +128,9 @@ public final class Failures implements IExecutionExceptionHandler, IParameterExc
     }
 
     private static List<String> lines(Problem problem) {
+        if (!ConsentOption.needed(problem).isEmpty()) {
+            return withoutConsent(problem);
+        }
         List<String> lines = new ArrayList<>();
         lines.add("trimtab: " + sentence(problem));
         boolean ofOneTarget =
@@ -152,6 +156,23 @@ public final class Failures implements IExecutionExceptionHandler, IParameterExc
             problem.conflicts()
                     .forEach(conflict -> lines.add(Plain.safe("  " + conflict.target() + ": " + conflict.path())));
         }
+        return lines;
+    }
+
+    private static List<String> withoutConsent(Problem problem) {
+        List<ApiEffectDto> effects = problem.document()
+                .path("effects")
+                .valueStream()
+                .map(ApiEffectDto::of)
+                .toList();
+        List<String> lines = new ArrayList<>(
+                List.of("trimtab: refused, nothing was changed: the command does not allow its effects"));
+        ChangeText.effects(effects).stream().skip(1).limit(SHOWN_MAX).forEach(line -> lines.add(line.text()));
+        if (effects.size() > SHOWN_MAX) {
+            lines.add("and " + (effects.size() - SHOWN_MAX) + " more; --dry-run lists all");
+        }
+        lines.add(Plain.safe("To accept these effects, add: --" + ConsentOption.NAME + " "
+                + String.join(",", ConsentOption.needed(problem))));
         return lines;
     }
 

@@ -6,7 +6,6 @@ import dev.trimtab.cli.client.Call;
 import dev.trimtab.client.Answer;
 import dev.trimtab.client.ApiClient;
 import dev.trimtab.client.ApiRequest;
-import dev.trimtab.client.WrongInputException;
 import dev.trimtab.contract.common.ApiChangeDto;
 import dev.trimtab.contract.reviews.ReviewsApi;
 import dev.trimtab.contract.transactions.TransactionsApi;
@@ -55,7 +54,7 @@ public final class PlannedChange extends Arguments {
     }
 
     private int commit(ApiClient api, ApiRequest request) {
-        return output.print(api.send(options.apply(request)), options);
+        return output.print(options.send(api, request), options);
     }
 
     public ChangeOptions options() {
@@ -78,7 +77,7 @@ public final class PlannedChange extends Arguments {
 
     /** Whether a person at a terminal waits for the question. */
     public boolean canAsk() {
-        return terminal.isInteractive() && output.forPeople() && !options.yes() && !options.dryRun();
+        return terminal.isInteractive() && !options.yes() && !options.dryRun();
     }
 
     /** Makes a change that was planned and looked at before, and asks again only before it overwrites or destroys something. */
@@ -88,10 +87,7 @@ public final class PlannedChange extends Arguments {
 
     /** @param change makes what was planned, and gives the exit code */
     private int make(ApiClient api, ApiRequest request, ToIntFunction<ApiChangeDto> change) throws IOException {
-        if (!output.forPeople() && !options.yes() && !options.dryRun()) {
-            throw new WrongInputException(
-                    "with -o json or -o yaml, the command cannot ask for confirmation: give --yes or --dry-run");
-        }
+
         Answer dryRun = api.send(options.forPlan(request));
         JsonNode answer = dryRun.body();
         var plan = ApiChangeDto.of(answer);
@@ -102,12 +98,13 @@ public final class PlannedChange extends Arguments {
         if (options.dryRun() || !plan.changed()) {
             return output.printPlan(answer);
         }
-        if (output.forPeople()) {
-            printer.plan(plan).forEach(terminal.out()::println);
+        if (output.forPeople() || !options.yes()) {
+            output.show(printer.plan(plan));
         }
         if (!options.yes() && !output.agrees()) {
             return ExitCode.REFUSED;
         }
+        options.agreeTo(plan);
         return change.applyAsInt(plan);
     }
 

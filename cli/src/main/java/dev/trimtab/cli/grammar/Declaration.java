@@ -144,6 +144,6 @@ public final class Declaration extends Syntax {
     public void changesWithoutAsking(Step<Call<?, ?>> request) {
         ChangeOptions change = options(new ChangeOptions());
         ChangeOutput output = options(new ChangeOutput(terminal));
-        runs(api -> output.print(api.send(change.apply(request.get(api).request())), change));
+        runs(api -> output.print(change.send(api, request.get(api).request()), change));
     }
 }

@@ -80,7 +80,7 @@ public final class RolloutOption extends Arguments {
         }
         if (policy.get().isPresent() && options.isOfOneTransaction()) {
             throw new WrongInputException(
-                    "--rollout cannot be used with --propose, --wait, --undo-if-refused, --no-overwrite or --confirm-within");
+                    "--rollout cannot be used with --propose, --wait, --undo-if-refused or --confirm-within");
         }
         return policy.get().isPresent();
     }

@@ -34,7 +34,7 @@ public final class VerifyOption extends Arguments {
         }
         if (isGiven.get() && options.isOfOneTransaction()) {
             throw new WrongInputException(
-                    "--verify waits and decides by itself, so it cannot be used with --propose, --wait, --undo-if-refused, --no-overwrite or --confirm-within");
+                    "--verify waits and decides by itself, so it cannot be used with --propose, --wait, --undo-if-refused or --confirm-within");
         }
         return isGiven.get();
     }

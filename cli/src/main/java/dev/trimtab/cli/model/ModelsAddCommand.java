@@ -211,7 +211,7 @@ final class ModelsAddCommand implements Callable<Integer> {
             putProcess(process, body.putObject("process"));
         }
         var call = Call.of(ModelsApi.ADD_MODEL, name, version).rawBody(body).longerBy(LOAD_MAX);
-        return api.send(options.apply(call.request()));
+        return options.send(api, call.request());
     }
 
     private ObjectNode sources() throws IOException {

@@ -3,6 +3,7 @@ package dev.trimtab.cli.target;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.cli.client.Call;
 import dev.trimtab.cli.common.ApprovalOption;
+import dev.trimtab.cli.common.ConsentOption;
 import dev.trimtab.cli.common.ExitCode;
 import dev.trimtab.cli.common.OutputOptions;
 import dev.trimtab.cli.common.SelectorOption;
@@ -43,6 +44,7 @@ public final class DriftCommand {
     private final Supplier<String> access;
     private final Supplier<Boolean> yes;
     private final ApprovalOption approval;
+    private final ConsentOption consent;
     private final OutputOptions output;
 
     private DriftCommand(Declaration drift) {
@@ -71,6 +73,7 @@ public final class DriftCommand {
                 "--restore-access",
                 "with --correct after a restore: gives them access again");
         yes = drift.flag("-y, --yes", "does not show the plan of a correction and ask first, as it does at a terminal");
+        consent = drift.options(new ConsentOption());
         approval = drift.options(new ApprovalOption());
         drift.reword("--request-approval", "requests an approval if --adopt needs a second person; see 'requests'");
         output = drift.output();
@@ -87,6 +90,7 @@ public final class DriftCommand {
         waves.check(selector);
         needs(approval.isGiven(), "--request-approval", "--adopt");
         needs(dryRun.get() && way.get().isEmpty(), "--dry-run", "--adopt or --correct");
+        needs(consent.isGiven() && way.get().isEmpty(), "--allow-effects", "--adopt or --correct");
         needs(!backend.get().isEmpty(), "--backend", "--correct");
         needs(!trust.get().isEmpty(), "--trust", "--correct");
         if (!trust.get().isEmpty() && selector.isGiven()) {
@@ -151,11 +155,13 @@ public final class DriftCommand {
             if (!agrees()) {
                 return ExitCode.REFUSED;
             }
+            consent.agreeTo(plan.effectsOrEmpty());
         }
+        JsonNode json = consent.send(api, call.request(), yes.get()).body();
+        var answer = CorrectionDto.of(json);
         output.print(
-                api,
-                call,
-                answer -> new Lines()
+                json,
+                () -> new Lines()
                         .addEach("access is withheld: {}", answer.withheldOrEmpty())
                         .add("the backend of {} gets the configuration again", target.get())
                         .addAll(skipped(answer))
@@ -174,11 +180,11 @@ public final class DriftCommand {
                 return ExitCode.REFUSED;
             }
         }
-        return selected().run(api, call);
+        return selected().run(api, consent.addTo(call));
     }
 
     private <A> Call<Void, A> tried(Call<Void, A> call) {
-        return call.filter("dry-run", dryRun.get() ? "true" : "");
+        return consent.addTo(call).filter("dry-run", dryRun.get() ? "true" : "");
     }
 
     private <A> Call<Void, A> correcting(Call<Void, A> call) {

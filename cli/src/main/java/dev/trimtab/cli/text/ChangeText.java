@@ -139,10 +139,16 @@ public final class ChangeText {
         List<Line> lines = new ArrayList<>();
         for (ApiEffectDto effect : effects) {
             String place = effect.system().isEmpty() ? effect.backend() : effect.system();
-            lines.add(Line.of(Kind.REMOVED, "! {}{}: {}", effect.target(), Plain.part(", {}", place), effect.text()));
+            lines.add(Line.of(
+                    Kind.REMOVED,
+                    "! {}{}: {} ({})",
+                    effect.target(),
+                    Plain.part(", {}", place.equals("default") ? "" : place),
+                    effect.text(),
+                    effect.kind()));
         }
         if (!lines.isEmpty()) {
-            lines.addFirst(new Line(Kind.OTHER, "effects that an undo cannot repair:"));
+            lines.addFirst(new Line(Kind.OTHER, "destructive effects:"));
         }
         return lines;
     }

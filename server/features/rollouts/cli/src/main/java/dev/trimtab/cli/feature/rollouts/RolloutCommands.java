@@ -63,7 +63,7 @@ public final class RolloutCommands implements FeatureCommands, RolloutOption.Sta
                 .rawBody(body)
                 .longerBy(PlannedChange.MANY_TARGETS)
                 .request();
-        JsonNode json = api.send(wanted.options().identified(request)).body();
+        JsonNode json = wanted.options().start(api, request).body();
         var answer = ApiChangeDto.of(json);
         if (!body.has("revisions")) { // otherwise its dry run has shown the same
             ChangeOutput.warn(wanted.terminal(), json);
@@ -107,7 +107,7 @@ public final class RolloutCommands implements FeatureCommands, RolloutOption.Sta
                 .filter("waves", wanted.waves())
                 .longerBy(PlannedChange.MANY_TARGETS)
                 .request();
-        JsonNode started = new Call<>(call.endpoint(), wanted.options().identified(request)).json(api);
+        JsonNode started = wanted.options().start(api, request).body();
         RolloutDto.of(started)
                 .warningsOrEmpty()
                 .forEach(warning -> wanted.terminal().warn(Plain.of(warning)));

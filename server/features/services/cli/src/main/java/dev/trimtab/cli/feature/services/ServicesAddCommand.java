@@ -127,7 +127,7 @@ final class ServicesAddCommand implements Callable<Integer> {
             if (!options.dryRun() || !output.forPeople()) {
                 return output.make(api, request, options);
             }
-            Answer preview = api.send(options.apply(request));
+            Answer preview = options.send(api, request);
             preview.body()
                     .path("targets")
                     .valueStream()
