@@ -3,7 +3,7 @@
 #
 #   test/compatibility/record.sh CHECKOUT NUMBER
 #
-# Writes src/test/resources/releases/COMMIT/ beside this script. NUMBER chooses the addresses in the recording: take one that the class
+# Writes src/test/resources/releases/COMMIT/ beside this script, and replaces interfaces/. NUMBER chooses the addresses in the recording: take one that the class
 # Release does not have yet. It needs JAVA_HOME, curl, git, jq, openssl, ssh-keygen, a build of this checkout, and buf, mongod and netconfd in its .tools.
 set -euo pipefail
 here=$(dirname "$(readlink -f "$0")")
@@ -12,7 +12,7 @@ release=$(readlink -f "$1")
 out=$here/src/test/resources/releases/$(git -C "$release" rev-parse --short=8 HEAD)
 work=$(mktemp -d)
 trap 'kill $(jobs -p) 2> /dev/null || true; rm -rf "$work"' EXIT
-mkdir -p "$out" "$work/stored/expected" "$work/api"
+mkdir -p "$out" "$here/interfaces" "$work/stored/expected" "$work/api"
 cd "$work/stored"
 export TRIMTAB_SESSION=$work/session.json
 url=http://127.0.0.1:19080
@@ -143,10 +143,10 @@ rm -rf plugins
 "$JAVA_HOME/bin/jar" -cMf "$out/stored.zip" .
 
 git -C "$release" rev-parse HEAD > "$here/newest-release"
-"$home/.tools/bin/buf" build "$release/proto/src/main/proto" --exclude-source-info -o "$out/protocols.binpb"
-"$here/commands.sh" "$release/trimtab" > "$out/commands.txt"
+"$home/.tools/bin/buf" build "$release/proto/src/main/proto" --exclude-source-info -o "$here/interfaces/protocols.binpb"
+"$here/commands.sh" "$release/trimtab" > "$here/interfaces/commands.txt"
 if [ "$format" != 1 ]; then
     cp "$release"/{model-plugins/{model-api,plugin-host},adapters/adapter-kit}/target/trimtab-*[0-9T].jar "$work/api"
     [ "$format" -lt 3 ] || cp "$release"/client/target/trimtab-*[0-9T].jar "$work/api"
-    "$JAVA_HOME/bin/jar" -cMf "$out/api.zip" -C "$work/api" .
+    "$JAVA_HOME/bin/jar" -cMf "$here/interfaces/api.zip" -C "$work/api" .
 fi

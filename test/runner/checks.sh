@@ -39,7 +39,7 @@ define_check lint-yang yanglint yanglint test/tools/yang-lint
 define_check runner 'this command itself' '' test/runner/check.sh
 define_check references 'the generated references are current' python3 'test/tools/references --check'
 define_check manual 'the links and the navigation of the manual' .tools/bin/mkdocs './trimtab manual'
-define_check releases 'commands, settings and protocols of earlier releases' .tools/bin/buf 'short_lived test/compatibility/check.sh'
+define_check releases 'commands, settings and protocols of the last release' .tools/bin/buf 'short_lived test/compatibility/check.sh'
 define_check example-services 'the tests of the example services' '' test_example_services
 define_check example-adapter 'the example adapter, built outside the checkout' '' test/examples/check.sh
 define_check clients 'Ansible, MCP and the typed client, installed and used with the demo' .tools/bin/mcp 'short_lived test/clients/check.sh'

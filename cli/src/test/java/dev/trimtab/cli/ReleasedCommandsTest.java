@@ -3,20 +3,17 @@ package dev.trimtab.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.cli.common.Terminal;
+import dev.trimtab.testing.LastRelease;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
-/** No command or option of a recorded release is gone. */
+/** No command or option of the last release is gone, unless the changelog lists it. */
 class ReleasedCommandsTest {
-    private static final Path RELEASES =
-            Path.of(System.getProperty("trimtab.home"), "test/compatibility/src/test/resources/releases");
-
     /** Other programs read their options. {@code test/compatibility/check.sh} asks those. */
     private static final String OF_OTHER_PROGRAMS = "command (demo|sd-core|plugin-host|models? compare) -.*";
 
@@ -24,19 +21,22 @@ class ReleasedCommandsTest {
 
     @Test
     void everyRecordedSpellingExists() throws IOException {
-        Set<String> recorded = new TreeSet<>();
-        try (var releases = Files.newDirectoryStream(RELEASES)) {
-            for (Path release : releases) {
-                recorded.addAll(Files.readAllLines(release.resolve("commands.txt")));
-            }
-        }
+        Set<String> recorded = new TreeSet<>(Files.readAllLines(LastRelease.recording("commands.txt")));
+        LastRelease release = LastRelease.ofCheckout();
         recorded.removeIf(line -> !line.startsWith("command ") || line.matches(OF_OTHER_PROGRAMS));
         recorded.addAll(List.of("command get --gone", "command targets gone"));
 
         assertThat(recorded)
                 .hasSizeGreaterThan(500)
-                .filteredOn(line -> !exists(line))
+                .filteredOn(line -> !exists(line) && !isListed(line, release))
                 .containsExactly("command get --gone", "command targets gone");
+    }
+
+    /** An option is listed with its command. A command that is gone takes its options with it. */
+    private boolean isListed(String line, LastRelease release) {
+        String[] parts = line.split(" (?=-)", 2);
+        String command = parts[0].substring("command ".length());
+        return exists(parts[0]) ? release.mayBreak(command, parts[1]) : release.mayBreak(command);
     }
 
     private boolean exists(String line) {

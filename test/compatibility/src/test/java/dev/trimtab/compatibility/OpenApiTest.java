@@ -1,11 +1,11 @@
 package dev.trimtab.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.testing.LastRelease;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,14 +13,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The served OpenAPI documents keep every operation, parameter, response, member and enumerated value of a release. */
+/**
+ * The served OpenAPI documents keep every operation, parameter, response, member and enumerated value of the last release, unless the
+ * changelog lists the break.
+ */
 @Tag("integration")
 class OpenApiTest {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -30,21 +30,42 @@ class OpenApiTest {
     /** Members whose values programs depend on. Bounds and patterns may grow wider, so only their presence counts. */
     private static final Set<String> NAMES = Set.of("operationId", "$ref", "enum", "type", "in");
 
-    @TestFactory
-    Stream<DynamicTest> nothingIsRemoved(@TempDir Path folder) throws IOException {
-        Map<String, JsonNode> served = servedDocuments(folder.resolve("server"));
-        return Stream.of(Release.values())
-                .filter(release -> release != Release.FORMAT_1)
-                .map(release -> dynamicTest(release.toString(), () -> {
-                    Path released = release.unpackApi(folder.resolve(release.name()));
-                    for (var document : served.entrySet()) {
-                        JsonNode before = JSON.readTree(
-                                released.resolve(document.getKey()).toFile());
-                        assertThat(removed(before, document.getValue()))
-                                .as("removed from %s", document.getKey())
-                                .isEmpty();
-                    }
-                }));
+    @Test
+    void nothingIsRemovedUnlessTheChangelogListsIt(@TempDir Path folder) throws IOException {
+        Path released = Release.unpackLastApi(folder.resolve("released"));
+        for (var document : servedDocuments(folder.resolve("server")).entrySet()) {
+            JsonNode before = JSON.readTree(released.resolve(document.getKey()).toFile());
+            assertThat(unlisted(removed(before, document.getValue()), LastRelease.ofCheckout()))
+                    .as("removed from %s, and not under 'Changed behaviour' in CHANGELOG.md", document.getKey())
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void listedBreakAllowsOnlyWhatItNames() {
+        var release = new LastRelease("## 2\n### Changed behaviour\n- `/a` has lost `p`, and `S` is gone. Use `q`.");
+        Set<String> removed = Set.of(
+                "paths /a get parameters p",
+                "paths /a get parameters p name",
+                "paths /a get parameters r",
+                "paths /b get parameters p",
+                "components schemas S",
+                "components schemas S type = object");
+
+        assertThat(unlisted(removed, release))
+                .containsExactlyInAnyOrder("paths /a get parameters r", "paths /b get parameters p");
+    }
+
+    /** A break is named by its route or component, and by the last word of the outermost thing that is gone. */
+    private static List<String> unlisted(Set<String> removed, LastRelease release) {
+        return removed.stream()
+                .filter(fact -> removed.stream().noneMatch(outer -> fact.startsWith(outer + " ")))
+                .filter(fact -> {
+                    List<String> words = List.of(fact.split(" ", -1));
+                    int owner = Math.min(fact.startsWith("paths") ? 1 : 2, words.size() - 1);
+                    return !release.mayBreak(words.get(owner), words.getLast());
+                })
+                .toList();
     }
 
     private static Map<String, JsonNode> servedDocuments(Path folder) throws IOException {

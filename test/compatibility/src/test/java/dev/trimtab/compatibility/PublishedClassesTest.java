@@ -6,6 +6,7 @@ import dev.trimtab.adapter.kit.AdapterServer;
 import dev.trimtab.client.Trimtab;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.pluginhost.PluginHost;
+import dev.trimtab.testing.LastRelease;
 import japicmp.cmp.JApiCmpArchive;
 import japicmp.cmp.JarArchiveComparator;
 import japicmp.cmp.JarArchiveComparatorOptions;
@@ -26,7 +27,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What was written against the published classes of a release still compiles and links, as japicmp judges it. */
+/**
+ * What was written against the published classes of the last release still compiles and links, as japicmp judges it, unless the
+ * changelog lists the class.
+ */
 @Tag("integration")
 class PublishedClassesTest {
     @TempDir
@@ -34,24 +38,17 @@ class PublishedClassesTest {
 
     static Stream<Arguments> modules() {
         return Stream.of(
-                        since(Release.FORMAT_2, "model-api", TargetId.class),
-                        since(Release.FORMAT_2, "plugin-host", PluginHost.class),
-                        since(Release.FORMAT_2, "adapter-kit", AdapterServer.class),
-                        since(Release.FORMAT_3, "client", Trimtab.class))
-                .flatMap(List::stream);
+                Arguments.of("model-api", TargetId.class),
+                Arguments.of("plugin-host", PluginHost.class),
+                Arguments.of("adapter-kit", AdapterServer.class),
+                Arguments.of("client", Trimtab.class));
     }
 
-    private static List<Arguments> since(Release first, String module, Class<?> member) {
-        return Stream.of(Release.values())
-                .filter(release -> release.compareTo(first) >= 0)
-                .map(release -> Arguments.of(module, release, member))
-                .toList();
-    }
-
-    @ParameterizedTest(name = "{0}, {1}")
+    @ParameterizedTest(name = "{0}")
     @MethodSource("modules")
-    void nothingIsRemovedOrChanged(String module, Release release, Class<?> member) throws Exception {
-        File released = releasedJar(module, release);
+    void nothingIsBrokenUnlessTheChangelogListsIt(String module, Class<?> member) throws Exception {
+        File released = releasedJar(module);
+        LastRelease release = LastRelease.ofCheckout();
         var options = new JarArchiveComparatorOptions();
         options.getClassPathEntries().addAll(List.of(classPath().split(File.pathSeparator)));
 
@@ -61,12 +58,19 @@ class PublishedClassesTest {
         assertThat(classes).hasSizeGreaterThan(5);
         List<JApiClass> broken = classes.stream()
                 .filter(one -> !one.isBinaryCompatible() || !one.isSourceCompatible())
+                .filter(one -> !release.mayBreak(simpleName(one)))
                 .toList();
         assertThat(broken).withFailMessage(() -> report(broken)).isEmpty();
     }
 
-    private File releasedJar(String module, Release release) throws IOException {
-        try (var jars = Files.newDirectoryStream(release.unpackApi(folder), "trimtab-" + module + "-*.jar")) {
+    /** Such as {@code Outer.Inner}. */
+    private static String simpleName(JApiClass type) {
+        String name = type.getFullyQualifiedName();
+        return name.substring(name.lastIndexOf('.') + 1).replace('$', '.');
+    }
+
+    private File releasedJar(String module) throws IOException {
+        try (var jars = Files.newDirectoryStream(Release.unpackLastApi(folder), "trimtab-" + module + "-*.jar")) {
             return jars.iterator().next().toFile();
         }
     }

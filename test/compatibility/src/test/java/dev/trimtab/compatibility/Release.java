@@ -1,5 +1,6 @@
 package dev.trimtab.compatibility;
 
+import dev.trimtab.testing.LastRelease;
 import dev.trimtab.testing.Scale;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,7 +15,7 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
-/** A release of which {@code record.sh} has recorded data and interfaces. */
+/** A release of which {@code record.sh} has recorded the data. */
 enum Release {
     /** 0.1.0. */
     FORMAT_1("4dc930ed", 1),
@@ -38,7 +39,9 @@ enum Release {
     /** 0.6.0, which has format 7 too. */
     VERSION_0_6_0("d74c4c45", 7),
     /** 0.7.0, likewise. */
-    VERSION_0_7_0("a0b89aba", 8);
+    VERSION_0_7_0("a0b89aba", 8),
+    /** 0.8.0, likewise. */
+    VERSION_0_8_0("2dab6fea", 9);
 
     private static final int BLOCK_BYTES = 1 << 16;
 
@@ -56,7 +59,8 @@ enum Release {
         return Stream.of(values())
                 .filter(release -> release.compareTo(first) >= 0)
                 .filter(release -> Scale.isThorough()
-                        || !Set.of(FORMAT_4, FORMAT_6, FORMAT_7, VERSION_0_6_0).contains(release));
+                        || !Set.of(FORMAT_4, FORMAT_6, FORMAT_7, VERSION_0_6_0, VERSION_0_7_0)
+                                .contains(release));
     }
 
     /** The host at which the recorded server calls its backends. */
@@ -71,17 +75,17 @@ enum Release {
 
     /** Unpacks the server's and the adapter's folders, and in {@code expected} what the release answered. */
     Path unpackStored(Path folder) throws IOException {
-        return unpack("stored.zip", folder);
+        String resource = "/releases/" + commit + "/stored.zip";
+        return unpack(Objects.requireNonNull(Release.class.getResourceAsStream(resource)), folder);
     }
 
-    /** Unpacks the OpenAPI documents and the published jars. */
-    Path unpackApi(Path folder) throws IOException {
-        return unpack("api.zip", folder);
+    /** Unpacks the OpenAPI documents and the published jars of the last release. */
+    static Path unpackLastApi(Path folder) throws IOException {
+        return unpack(Files.newInputStream(LastRelease.recording("api.zip")), folder);
     }
 
-    private Path unpack(String name, Path folder) throws IOException {
-        String resource = "/releases/" + commit + "/" + name;
-        try (var zip = new ZipInputStream(Objects.requireNonNull(Release.class.getResourceAsStream(resource)))) {
+    private static Path unpack(InputStream archive, Path folder) throws IOException {
+        try (var zip = new ZipInputStream(archive)) {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                 Path file = folder.resolve(entry.getName());
                 Files.createDirectories(entry.isDirectory() ? file : Objects.requireNonNull(file.getParent()));

@@ -28,7 +28,8 @@ import org.junit.jupiter.params.provider.CsvSource;
     "FORMAT_6, FOLDER",
     "VERSION_0_5_0, FOLDER",
     "VERSION_0_6_0, FOLDER",
-    "VERSION_0_7_0, FOLDER"
+    "VERSION_0_7_0, FOLDER",
+    "VERSION_0_8_0, FOLDER"
 })
 @SuppressWarnings("NullAway.Init") // open() sets the static fields
 @Needs("netconfd")
