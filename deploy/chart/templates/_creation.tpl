@@ -46,7 +46,7 @@ exec trimtab cluster init --node "$1" --if-missing --wait 600
 if [[ $POD != *-0 ]]; then
   [[ -e $TRIMTAB_DATA/FORMAT ]] || exec trimtab find-backup "$0" "$@"
 elif [[ ! -e $TRIMTAB_DATA/FORMAT ]]; then
-  file=$(trimtab find-backup "$0" "$@") && echo "$0" >"$TRIMTAB_DATA.restored" && exec trimtab restore --hold "$file"
+  file=$(trimtab find-backup "$0" "$@") && echo "$0" >"$TRIMTAB_DATA.restored" && exec trimtab restore "$file"
 elif [[ ! -e $TRIMTAB_DATA.restored || $(<"$TRIMTAB_DATA.restored") != "$0" ]]; then
   echo "$0 is not restored: the claim data-$POD has other data; uninstall, and delete the data claims" >&2
   exit 1

@@ -316,7 +316,7 @@ components:
         sealingKey: {type: string}
         inheritBindings: {type: boolean, description: Whether existing accounts get the restored bindings that name them.}
         allocateAgain: {type: boolean, description: Whether service instances get new values for the allocated leaves that their files lack. Without it such files are refused.}
-        hold: {type: boolean, description: 'Whether each backend is compared before it gets anything, and all that acts by itself is paused.'}
+        hold: {type: boolean, description: 'Whether each backend is compared before it gets anything, and all that acts by itself is paused. The default is true.'}
         commit: {type: string, maxLength: 64, description: The whole id of the commit that the branch must be at. It then needs no signature.}
     Recovery:
       type: object

@@ -1,7 +1,6 @@
 package dev.trimtab.cli.local;
 
 import dev.trimtab.cli.common.ExitCode;
-import dev.trimtab.cli.common.Terminal;
 import dev.trimtab.cli.grammar.Job;
 import dev.trimtab.cli.grammar.Syntax;
 import dev.trimtab.cli.grammar.TopCommand;
@@ -17,7 +16,7 @@ public final class LocalCommands {
         return List.of(
                 Job.START.command(1, "demo", _ -> new DemoCommand()),
                 Job.START.command(2, "up", _ -> up()),
-                Job.OPERATE.command(2, "restore", LocalCommands::restore),
+                Job.OPERATE.command(2, "restore", _ -> restore()),
                 Job.OPERATE.command(3, "cluster", _ -> ClusterCommands.cluster()),
                 Job.OPERATE.command(5, "reset-password", _ -> resetPassword()),
                 Job.OPERATE.command(
@@ -71,7 +70,7 @@ public final class LocalCommands {
         return up;
     }
 
-    private static Syntax restore(Terminal terminal) {
+    private static Syntax restore() {
         var restore = new Syntax("restore");
         restore.describe(
                 "Unpacks a backup into the empty data folder of a stopped server.\nThe settings must name the data folder, and the key file of the server that made the backup.");
@@ -79,18 +78,12 @@ public final class LocalCommands {
         var backup = restore.argument("FILE", "the backup");
         var way = restore.oneOf(
                 "--hold",
-                "sends nothing to a backend that differs, and pauses all that acts by itself, until you decide; the default at a terminal",
+                "sends nothing to a backend that differs, and pauses all that acts by itself, until you decide; the default",
                 "--no-hold",
                 "sends the backup's configuration to every backend");
-        restore.executes(() -> {
-            if (way.get().isEmpty() && !terminal.isInteractive()) {
-                terminal.warn(
-                        "the server will take every backend back to the time of the backup; give --hold, or --no-hold if you want that");
-            }
-            boolean holds =
-                    way.get().isEmpty() ? terminal.isInteractive() : way.get().equals("--hold");
-            return holds ? settings.run("restore", "--hold", backup.get()) : settings.run("restore", backup.get());
-        });
+        restore.executes(() -> way.get().equals("--no-hold")
+                ? settings.run("restore", "--no-hold", backup.get())
+                : settings.run("restore", backup.get()));
         return restore;
     }
 

@@ -18,7 +18,7 @@ public final class Main {
     private static final int FAILED = 1;
     private static final int USAGE = 2;
     private static final String ARGUMENTS =
-            "[restore [--hold] FILE | reset-password [USER] | --version] [--config FILE]";
+            "[restore [--no-hold] FILE | reset-password [USER] | --version] [--config FILE]";
 
     private Main() {}
 
@@ -46,8 +46,8 @@ public final class Main {
             if (ClusterCommand.run(List.of("bundle", "", "0", words.getLast()), file, warn) != 0) {
                 System.exit(FAILED);
             }
-        } else if (command.equals("restore") && words.size() == (words.indexOf("--hold") == 1 ? 3 : 2)) {
-            System.exit(Restore.run(Path.of(words.getLast()), words.size() == 3, config));
+        } else if (command.equals("restore") && words.size() == (words.indexOf("--no-hold") == 1 ? 3 : 2)) {
+            System.exit(Restore.run(Path.of(words.getLast()), words.size() == 2, config));
         } else if (command.equals("new-key-file") && words.size() >= 2) {
             newKeyFile(
                     Path.of(words.get(1)), words.stream().skip(2).map(Path::of).toList(), config);

@@ -58,7 +58,7 @@ public record RecoveryResource(GitOps gitOps, People people) {
                         .filter(name -> !name.equals(principal.subject()))
                         .collect(Collectors.toSet()),
                 body.allocateAgainOr(false),
-                body.holdOr(false),
+                body.holdOr(true),
                 body.commitOr(""));
     }
 

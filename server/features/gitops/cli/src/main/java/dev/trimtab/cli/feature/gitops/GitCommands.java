@@ -104,19 +104,11 @@ public final class GitCommands implements FeatureCommands {
                 "--commit ID", "the whole id of the newest commit, which you have checked; it then needs no signature");
         var way = recover.oneOf(
                 "--hold",
-                "sends nothing to a backend that differs, and pauses all that acts by itself, until you decide; the default at a terminal",
+                "sends nothing to a backend that differs, and pauses all that acts by itself, until you decide; the default",
                 "--no-hold",
                 "sends the repository's configuration to every backend");
         recover.prints(
                 _ -> {
-                    boolean holds = way.get().isEmpty()
-                            ? recover.terminal().isInteractive()
-                            : way.get().equals("--hold");
-                    if (way.get().isEmpty() && !holds) {
-                        recover.terminal()
-                                .warn(
-                                        "every backend gets the repository's configuration at once; give --hold, or --no-hold if you want that");
-                    }
                     RecoveryRequestDto body = new RecoveryRequestDto(url.get())
                             .withBranch(branch.get())
                             .withFolder(folder.get())
@@ -127,7 +119,7 @@ public final class GitCommands implements FeatureCommands {
                                             : null)
                             .withInheritBindings(inherits.get() ? true : null)
                             .withAllocateAgain(allocates.get() ? true : null)
-                            .withHold(holds ? true : null)
+                            .withHold(!way.get().equals("--no-hold"))
                             .withCommit(commit.get().isEmpty() ? null : commit.get());
                     return Call.of(GitopsApi.RECOVER).body(body).longerBy(SavedPlan.LARGE);
                 },
