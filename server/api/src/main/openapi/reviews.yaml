@@ -491,6 +491,18 @@ components:
               approves: {type: boolean}
               time: {type: string, format: date-time}
               comment: {type: string}
+        earlierRejections:
+          type: array
+          description: The newest 10 rejections of earlier requests for the same places; only where one open request is read.
+          items:
+            title: EarlierRejection
+            type: object
+            required: [request, by, time, comment]
+            properties:
+              request: {type: string}
+              by: {type: string}
+              time: {type: string, format: date-time}
+              comment: {type: string}
         editGroups: {type: array, items: {$ref: '#/components/schemas/ApiEditGroup'}, description: 'Beside `changes` of more than 10 targets: their equal edits.'}
         changes:
           type: array

@@ -49,6 +49,13 @@ final class RequestText {
                 request.callOr(false) && request.status().equals("approved"),
                 "next      its author makes the same call again");
         lines.addEach("warning   {}", request.warningsOrEmpty());
+        request.earlierRejectionsOrEmpty()
+                .forEach(one -> lines.add(
+                        "earlier   {} rejected request {} {}{}",
+                        one.by(),
+                        one.request(),
+                        one.time(),
+                        one.comment().isEmpty() ? "" : ": " + one.comment()));
         for (ApprovalDecisionDto one : request.decisions()) {
             String verdict = one.approves() ? "approved" : "rejected";
             lines.add(Plain.line("{}  {} {} {}", verdict, one.by(), one.time(), one.comment())

@@ -96,7 +96,8 @@ public record ChangeRequest(
     public record Decision(
             String by,
 
-            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String account,
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            String account,
 
             boolean approves,
             Instant time,
@@ -194,7 +195,7 @@ public record ChangeRequest(
         return proposal != null && decisions.stream().noneMatch(one -> one.approves() && one.isByWriter());
     }
 
-    Optional<Decision> rejection() {
+    public Optional<Decision> rejection() {
         return decisions.stream().filter(decision -> !decision.approves()).findFirst();
     }
 

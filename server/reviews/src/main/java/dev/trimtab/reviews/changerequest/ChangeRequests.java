@@ -1,5 +1,6 @@
 package dev.trimtab.reviews.changerequest;
 
+import com.google.common.base.Suppliers;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Consent;
@@ -14,6 +15,7 @@ import dev.trimtab.core.port.audit.AuditEvent;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.PathElement;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.reviews.changerequest.ChangeRequest.Draft;
 import dev.trimtab.reviews.changerequest.ChangeRequest.Status;
@@ -24,14 +26,19 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** The changes that wait for reviewers, and what reviewers do with them. Thread-safe. See ADRs 79, 88 and 132. */
 public final class ChangeRequests {
     public static final int COMMENT_MAX = 1000;
     private static final int DECISIONS_MAX = 20;
+    private static final int REJECTIONS_MAX = 10;
     private static final int ATTEMPTS = 20;
 
     private final Kernel kernel;
@@ -193,6 +200,40 @@ public final class ChangeRequests {
         return seen;
     }
 
+    /** The newest rejected requests for the same places that were made before an open one, as far as a principal sees them. */
+    public List<ChangeRequest> rejectedBefore(Principal principal, View view) {
+        ChangeRequest request = view.request();
+        Stored stored = requests.find(request.id()).orElse(null);
+        if (stored == null || !view.status().isOpen() || (request.hasGuesses() && request.madeBy(principal))) {
+            return List.of(); // the places of a guess tell whether it was right
+        }
+        Supplier<Map<TargetId, List<Path>>> places = Suppliers.memoize(() -> requests.places(stored));
+        return requests.ofApproval().stream()
+                .filter(one -> one.status() == Status.REJECTED
+                        && !one.request().created().isAfter(request.created())
+                        && access.view(principal, one).isPresent()
+                        && (one.request().digest().equals(request.digest())
+                                || overlap(places.get(), requests.places(one))))
+                .limit(REJECTIONS_MAX)
+                .map(Stored::request)
+                .toList();
+    }
+
+    private static boolean overlap(Map<TargetId, List<Path>> some, Map<TargetId, List<Path>> others) {
+        return some.entrySet().stream().anyMatch(target -> {
+            List<Path> theirs = others.getOrDefault(target.getKey(), List.of());
+            return isAnyWithin(target.getValue(), theirs) || isAnyWithin(theirs, target.getValue());
+        });
+    }
+
+    private static boolean isAnyWithin(List<Path> inner, List<Path> outer) {
+        Set<List<PathElement>> known = outer.stream().map(Path::elements).collect(Collectors.toSet());
+        return inner.stream()
+                .map(Path::elements)
+                .anyMatch(path ->
+                        IntStream.rangeClosed(0, path.size()).anyMatch(size -> known.contains(path.subList(0, size))));
+    }
+
     /** The destructive effects that an open request would have now. */
     public List<DestructiveEffect> effects(Principal principal, View view) {
         return view.status().isOpen() && !view.request().callsAction()
@@ -317,6 +358,9 @@ public final class ChangeRequests {
             View view = access.view(principal, stored).orElseThrow(() -> notFound(id));
             if (view.status() == Status.COMMITTED) {
                 throw precondition("request " + id + " is committed");
+            }
+            if (view.status() == Status.REJECTED && !view.mayWithdraw()) {
+                throw precondition("request " + id + " is rejected, and is kept for the next approver to see");
             }
             if (!view.mayWithdraw()) {
                 throw new Failure.Denied(principal.subject() + " may not withdraw request " + id).asException();

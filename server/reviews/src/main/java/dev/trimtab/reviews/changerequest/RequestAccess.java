@@ -33,7 +33,8 @@ record RequestAccess(Authorizer authorizer, RequestStore requests, ChangeRequest
         ChangeRequest request = stored.request();
         boolean isEnded = stored.status() == Status.COMMITTED;
         if (request.madeBy(principal) && knowsTargets(principal, request)) {
-            return Optional.of(new View(request, stored.status(), false, !isEnded));
+            return Optional.of(
+                    new View(request, stored.status(), false, !isEnded && stored.status() != Status.REJECTED));
         }
         if (!mayDoAll(principal, Action.READ, stored)) {
             return Optional.empty();

@@ -10,6 +10,7 @@ import dev.trimtab.contract.reviews.ApprovalCommentDto;
 import dev.trimtab.contract.reviews.ApprovalDecisionDto;
 import dev.trimtab.contract.reviews.ApprovalDto;
 import dev.trimtab.contract.reviews.ApprovalRuleDto;
+import dev.trimtab.contract.reviews.EarlierRejectionDto;
 import dev.trimtab.contract.reviews.NewChangeRequestDto;
 import dev.trimtab.contract.reviews.ReviewsApi;
 import dev.trimtab.core.authz.Action;
@@ -153,9 +154,17 @@ public record ChangeRequestResource(
                 .withMayCommit(isApproved && obstacle.isEmpty())
                 .withEditGroups(
                         EditGroups.ofMany(changes, sets.changes().sentences()).groups())
+                .withEarlierRejections(nullIfEmpty(earlierRejections(principal, view)))
                 .withWarnings(nullIfEmpty(all))
                 .withNotInEffect(TransactionJson.notInEffect(notices))
                 .withTransaction(transaction(principal, view.request()).orElse(null));
+    }
+
+    private List<EarlierRejectionDto> earlierRejections(Principal principal, View view) {
+        return requests.rejectedBefore(principal, view).stream()
+                .flatMap(earlier -> earlier.rejection().stream()
+                        .map(one -> new EarlierRejectionDto(earlier.id(), one.by(), one.time(), one.comment())))
+                .toList();
     }
 
     /** A request is marked in its transaction, which has no number then. It has the transaction's time. */
