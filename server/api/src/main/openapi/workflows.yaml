@@ -237,6 +237,7 @@ paths:
               properties:
                 approved: {type: boolean}
                 comment: {type: string, maxLength: 1000}
+                question: {type: integer, minimum: 1, default: 1, description: 'The number of the question that is answered, as in `waiting.number`. An answer to any other than the open question is refused.'}
       responses: *steered
 
 components:
@@ -311,6 +312,7 @@ components:
             excluded: {type: string, description: 'Who may not approve, because they asked for it.'}
             paused: {type: boolean, description: Whether it waits for somebody to resume it.}
             question: {type: string}
+            number: {type: integer, description: 'The number of the question, from 1. An answer names it.'}
         title: {type: string, description: 'Only when a single instance is read, like the next members.'}
         at: {type: string, description: List of the present task and its index in it.}
         input: {$ref: '#/components/schemas/Value'}

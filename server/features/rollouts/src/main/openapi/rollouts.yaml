@@ -384,6 +384,7 @@ components:
             until: {type: string, format: date-time}
             group: {type: string, description: Who is asked for an approval.}
             question: {type: string}
+            number: {type: integer, description: 'The number of the question, from 1. An answer names it.'}
             paused: {type: boolean}
         pause:
           title: RolloutPause

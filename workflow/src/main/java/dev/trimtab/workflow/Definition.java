@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A workflow as its author wrote it, checked. Immutable and thread-safe. */
@@ -193,7 +194,11 @@ public final class Definition {
     }
 
     List<Task> tasks(String list) {
-        return Objects.requireNonNull(lists.get(list), list);
+        return list.equals(Compensation.AUTOMATIC) ? Compensation.TASKS : Objects.requireNonNull(lists.get(list), list);
+    }
+
+    Stream<Task> allTasks() {
+        return lists.values().stream().flatMap(List::stream);
     }
 
     /** For a drawing: the tasks with those that can follow each. */

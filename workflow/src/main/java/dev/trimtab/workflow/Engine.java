@@ -39,8 +39,8 @@ public final class Engine {
     public State start(JsonNode input) {
         JsonNode none = NullNode.getInstance();
         List<State.Frame> first = List.of(new State.Frame(DefinitionReader.DO, 0, none, Map.of(), null, 0, null));
-        var state =
-                new State(State.Status.RUNNING, input, first, input, none, null, List.of(), false, List.of(), 0, null);
+        var state = new State(
+                State.Status.RUNNING, input, first, input, none, null, List.of(), false, List.of(), 0, null, null);
         return next(state, facts.started(), Progress::begin);
     }
 
@@ -90,7 +90,8 @@ public final class Engine {
                 state.undoing(),
                 state.steps(),
                 state.count(),
-                state.problem());
+                state.problem(),
+                state.question());
     }
 
     /**
@@ -137,7 +138,8 @@ public final class Engine {
                 state.undoing(),
                 state.steps(),
                 state.count(),
-                problem);
+                problem,
+                state.question());
     }
 
     /** Does the step again at which an instance has failed; in a {@code try} with {@code retry}, all of its tasks. */

@@ -39,6 +39,7 @@ final class Progress {
     private boolean undoing;
     private State.@Nullable Pending pending;
     private @Nullable Problem problem;
+    private State.@Nullable Question question;
 
     Progress(Definition definition, Engine.Facts facts, State state, Instant now) {
         this.definition = definition;
@@ -55,6 +56,9 @@ final class Progress {
         this.undoing = state.undoing();
         this.pending = state.pending();
         this.problem = state.problem();
+        this.question = state.question() == null && pending != null && pending.effect() instanceof Effect.Approval one
+                ? new State.Question(state.questionNumber(), pending.number(), one)
+                : state.question();
         this.steps = new Steps(state, pending == null ? null : place(), now);
     }
 
@@ -84,7 +88,18 @@ final class Progress {
             refundGarbage();
         }
         var next = new State(
-                status, input, frames, data, context, pending, undos, undoing, steps.newest(), steps.count(), problem);
+                status,
+                input,
+                frames,
+                data,
+                context,
+                pending,
+                undos,
+                undoing,
+                steps.newest(),
+                steps.count(),
+                problem,
+                question);
         return status == Status.RUNNING && undos.size() > undosBefore && areUndosTooLarge()
                 ? Engine.abort(next, Problem.standard("runtime", 507, "too much is noted for undoing the steps"))
                 : next;
@@ -261,6 +276,13 @@ final class Progress {
 
     private void await(Effect effect) {
         pending = new State.Pending(steps.count(), now, effect, false);
+        if (effect instanceof Effect.Approval approval) {
+            question = new State.Question(question == null ? 1 : question.number() + 1, steps.count(), approval);
+        }
+    }
+
+    private void settleQuestion() {
+        question = question == null ? null : question.settled();
     }
 
     private void push(String tasks, JsonNode in, Map<String, JsonNode> variables, int round) {
@@ -476,6 +498,11 @@ final class Progress {
     }
 
     private void undo() {
+        var compensation = new Compensation(definition, steps.newest(), undos);
+        undos.clear();
+        undos.addAll(compensation.undos());
+        problem = compensation.explain(Objects.requireNonNull(problem));
+        settleQuestion(); // going back needs nobody's yes
         undoing = true;
         status = Status.RUNNING;
         undoNext();
@@ -494,6 +521,9 @@ final class Progress {
     State answer(Engine.Answer answer) {
         Effect effect = Objects.requireNonNull(pending).effect();
         pending = null;
+        if (effect instanceof Effect.Approval) {
+            settleQuestion();
+        }
         if (!(effect instanceof Effect.Timer timer && timer.retry())) {
             Task.Head head = present().head();
             try {
@@ -548,6 +578,7 @@ final class Progress {
     }
 
     State skip(String reason) {
+        settleQuestion();
         pending = null;
         problem = undoing ? problem : null;
         if (frames.isEmpty()) {

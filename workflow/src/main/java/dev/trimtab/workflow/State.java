@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param steps the newest {@value #STEPS_MAX}, the oldest first
  * @param count steps so far
  * @param problem why it has stopped, or was undone; null for none
+ * @param question the newest that it has asked; null for none
  */
 public record State(
         Status status,
@@ -31,7 +32,8 @@ public record State(
         boolean undoing,
         List<Step> steps,
         int count,
-        @Nullable Problem problem) {
+        @Nullable Problem problem,
+        @Nullable Question question) {
     /** Most steps that are remembered. */
     public static final int STEPS_MAX = 100;
 
@@ -45,7 +47,8 @@ public record State(
     public State withoutStepsOf(State earlier) {
         int shared = earlier.steps.isEmpty() ? 0 : steps.indexOf(earlier.steps.getLast()) + 1;
         List<Step> added = steps.subList(shared, steps.size());
-        return new State(status, input, frames, data, context, pending, undos, undoing, added, count, problem);
+        return new State(
+                status, input, frames, data, context, pending, undos, undoing, added, count, problem, question);
     }
 
     /** The same with the timeouts of its pending step moved by some time. */
@@ -67,7 +70,26 @@ public record State(
                         undoing,
                         steps,
                         count,
-                        problem);
+                        problem,
+                        question);
+    }
+
+    /** The number of its newest question. A record that lacks {@link #question} counts from the question that it waits for. */
+    public int questionNumber() {
+        return question == null ? 1 : question.number();
+    }
+
+    /**
+     * A question to a group.
+     *
+     * @param number counts the instance's questions from 1
+     * @param step that has asked it
+     * @param withoutYes the question, until its group has approved or skipped it; then null
+     */
+    public record Question(int number, int step, Effect.@Nullable Approval withoutYes) {
+        Question settled() {
+            return new Question(number, step, null);
+        }
     }
 
     /** How an instance is. */

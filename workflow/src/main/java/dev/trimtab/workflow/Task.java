@@ -50,6 +50,11 @@ sealed interface Task {
         String undo() {
             return place + "/metadata/compensate";
         }
+
+        /** Whether this is the task at a place, or one that it holds. */
+        boolean isWithin(String outer) {
+            return place.equals(outer) || place.startsWith(outer + "/");
+        }
     }
 
     record Assign(Head head, Template value) implements Task {}

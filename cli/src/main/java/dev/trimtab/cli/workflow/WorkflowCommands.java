@@ -54,14 +54,19 @@ public final class WorkflowCommands {
         decide(
                 workflows.verb("undo", "Cancels an instance and undoes its changes. Give the reason with -m."),
                 (id, why) -> Call.of(WorkflowsApi.CANCEL_WORKFLOW_INSTANCE, id).body(new CancellationDto(why, true)));
-        decide(
+        answer(
                 workflows.verb("approve", "Approves an instance that waits for approval from one of your groups."),
-                (id, why) ->
-                        Call.of(WorkflowsApi.DECIDE_WORKFLOW_APPROVAL, id).body(new WorkflowDecisionDto(true, why)));
+                true);
+        answer(workflows.verb("refuse", "Rejects an instance that waits for approval from one of your groups."), false);
+    }
+
+    private static void answer(Declaration verb, boolean approves) {
+        var question = verb.option(
+                "--question NUMBER", "the question that you answer, as 'workflows show' numbers it; default: 1", 1);
         decide(
-                workflows.verb("refuse", "Rejects an instance that waits for approval from one of your groups."),
-                (id, why) ->
-                        Call.of(WorkflowsApi.DECIDE_WORKFLOW_APPROVAL, id).body(new WorkflowDecisionDto(false, why)));
+                verb,
+                (id, why) -> Call.of(WorkflowsApi.DECIDE_WORKFLOW_APPROVAL, id)
+                        .body(new WorkflowDecisionDto(approves).withComment(why).withQuestion(question.get())));
     }
 
     private static void start(Declaration start) {

@@ -69,7 +69,7 @@ final class WorkflowText {
                     waiting.forValue(),
                     waiting.since(),
                     Plain.part(" until {}", waiting.until()));
-            lines.addIf(waiting.question() != null, "question {}", waiting.question());
+            lines.addIf(waiting.question() != null, "question {}: {}", waiting.number(), waiting.question());
         }
         WorkflowErrorDto error = instance.error();
         if (error != null) {

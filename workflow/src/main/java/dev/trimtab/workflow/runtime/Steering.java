@@ -8,6 +8,7 @@ import dev.trimtab.model.Path;
 import dev.trimtab.workflow.Effect;
 import dev.trimtab.workflow.Engine;
 import dev.trimtab.workflow.Problem;
+import dev.trimtab.workflow.Questions;
 import dev.trimtab.workflow.State;
 import java.util.List;
 import java.util.Locale;
@@ -36,12 +37,41 @@ public final class Steering {
         return steer(principal, id, State.Status.FAILED, (engine, state, now) -> engine.retry(state, now));
     }
 
-    /** Skips the step at which an instance has failed. */
+    /** Skips the step at which an instance has failed. After a question without a yes, only the question's group can. */
     public Instance skip(Principal principal, String id, String reason) {
         access.requireSteering(
                 principal, workflows.of(workflows.require(principal, id))); // an author may not skip a gate
         String note = "skipped by " + principal.subject() + ": " + reason(reason);
-        return steer(principal, id, State.Status.FAILED, (engine, state, now) -> engine.skip(state, note, now));
+        return runner.steer(
+                id,
+                instance -> {
+                    requireStatus(instance, State.Status.FAILED);
+                    requireNoQuestionPassed(principal, instance);
+                },
+                (engine, state, now) -> engine.skip(state, note, now));
+    }
+
+    private void requireNoQuestionPassed(Principal principal, Instance instance) {
+        Definitions all = access.definitions();
+        if (Questions.wouldSkipUnasked(
+                workflows.of(instance).definition(),
+                instance.state(),
+                (name, version) ->
+                        (version == null ? all.startable(name) : all.find(name, version)).map(Workflow::definition))) {
+            throw new Failure.FailedPrecondition("the failed step of instance " + instance.id()
+                            + " asks for an approval, so it cannot be skipped. Retry it, or cancel the instance")
+                    .asException();
+        }
+        State.Question question = instance.state().question();
+        Effect.Approval approval = question == null ? null : question.withoutYes();
+        if (approval != null) {
+            if (!principal.groups().contains(approval.group())) {
+                throw new Failure.Denied("the group " + approval.group() + " has not approved instance " + instance.id()
+                                + ", so only one of its members can skip a step. A retry asks again")
+                        .asException();
+            }
+            requireAnotherPerson(principal, instance, approval);
+        }
     }
 
     /** Keeps an instance from taking another step until it is resumed. Its timeouts stop meanwhile. */
@@ -174,26 +204,25 @@ public final class Steering {
     private Instance steer(
             Principal principal, String id, State.@Nullable Status wanted, InstanceExecutor.Decision decision) {
         access.requireSteering(principal, workflows.require(principal, id));
-        return runner.steer(
-                id,
-                instance -> {
-                    State.Status status = instance.state().status();
-                    if (status.isEnd() || (wanted != null && status != wanted)) {
-                        throw new Failure.FailedPrecondition("instance " + id + " is "
-                                        + status.name().toLowerCase(Locale.ROOT)
-                                        + (wanted == null ? "" : ", not failed"))
-                                .asException();
-                    }
-                },
-                decision);
+        return runner.steer(id, instance -> requireStatus(instance, wanted), decision);
+    }
+
+    private static void requireStatus(Instance instance, State.@Nullable Status wanted) {
+        State.Status status = instance.state().status();
+        if (status.isEnd() || (wanted != null && status != wanted)) {
+            throw new Failure.FailedPrecondition("instance " + instance.id() + " is "
+                            + status.name().toLowerCase(Locale.ROOT) + (wanted == null ? "" : ", not failed"))
+                    .asException();
+        }
     }
 
     /**
      * Answers an instance that waits for an approval; for members of the group that it asks.
      *
+     * @param question the number of the question that is answered
      * @param approved false to refuse, which is an error in the workflow
      */
-    public Instance decide(Principal principal, String id, boolean approved, String comment) {
+    public Instance decide(Principal principal, String id, int question, boolean approved, String comment) {
         workflows.require(principal, id);
         if (comment.length() > REASON_MAX) {
             throw new Failure.Malformed(Path.ROOT, "a comment has at most " + REASON_MAX + " characters").asException();
@@ -209,12 +238,16 @@ public final class Steering {
                     if (!principal.groups().contains(approval.group())) {
                         throw new Failure.Denied(by + " is not in group " + approval.group()).asException();
                     }
-                    if (approved
-                            && (approval.excludesRequester()
-                                    || parts.library()
-                                            .guards()
-                                            .anyMatch(guard -> guard.needsAnotherPerson(instance)))) {
-                        requireAnotherPerson(principal, instance, approval.group());
+                    int asked = instance.state().questionNumber();
+                    if (asked != question) {
+                        throw new Failure.FailedPrecondition("this answer is to question " + question
+                                        + ", but instance " + id + " waits for an answer to question " + asked + ": "
+                                        + approval.question() + " To answer that, give --question " + asked
+                                        + ", or 'question' over REST")
+                                .asException();
+                    }
+                    if (approved) {
+                        requireAnotherPerson(principal, instance, approval);
                     }
                 },
                 (engine, state, now) -> approved
@@ -238,12 +271,16 @@ public final class Steering {
                                 now));
     }
 
-    private static void requireAnotherPerson(Principal principal, Instance instance, String group) {
+    private void requireAnotherPerson(Principal principal, Instance instance, Effect.Approval approval) {
+        if (!approval.excludesRequester()
+                && parts.library().guards().noneMatch(guard -> guard.needsAnotherPerson(instance))) {
+            return;
+        }
         boolean isRequester = instance.cause().isRequestOf(principal);
         if (isRequester || !principal.isPerson()) {
             throw new Failure.Denied(
                             principal.subject() + (isRequester ? " asked for this" : " is not signed in as a person")
-                                    + "; another member of " + group + " has to approve it")
+                                    + "; another member of " + approval.group() + " has to approve it")
                     .asException();
         }
     }

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -164,6 +165,97 @@ final class WorkflowTest {
     }
 
     @Test
+    void onlyTheAskedGroupCanSkipItsRefusal() {
+        String ask =
+                "{call: trimtab.approve, with: {group: administrator, question: 'Shall it?', within: PT1H, exclude-requester: true}}";
+        defined("plain-gate", "do: [{ask: " + ask + "}]");
+        defined(
+                "caught-gate",
+                "do: [{careful: {try: [{ask: " + ask
+                        + "}], catch: {do: [{stop: {raise: {error: {type: 'urn:no', status: 500, title: 'no'}}}}]}}}]");
+        rest.post(
+                "/api/v1/users",
+                "{'name': 'board', 'password': '" + TestAccounts.PASSWORD + "', 'groups': ['administrator']}");
+        String board = RestFixture.basic("board");
+
+        for (String name : List.of("plain-gate", "caught-gate")) {
+            String id = begin(name, "");
+            rest.sendAs(board, "POST", INSTANCES + id + "/approval", "{'approved': false}");
+            until(id, "failed");
+
+            Answer own = rest.post(INSTANCES + id + "/skip", "{'reason': 'mine'}");
+            assertThat(own.status()).as(own.text()).isEqualTo(403);
+            rest.sendAs(board, "POST", INSTANCES + id + "/skip", "{'reason': 'after all'}");
+            until(id, "completed");
+        }
+    }
+
+    @Test
+    void aQuestionOfAnotherGroupOrWorkflowCannotBeSkipped() {
+        defined(
+                "inner-gate",
+                "do: [{ask: {call: trimtab.approve, with: {group: readers, question: '${ .q + \"?\" }', within: PT1H}}}]");
+        defined("outer-gate", "do: [{inner: {run: {workflow: {namespace: test, name: inner-gate, version: 1.0.0}}}}]");
+        String refused = begin("inner-gate", "{'q': 'Go'}");
+        rest.sendAs(RestFixture.basic("reader"), "POST", INSTANCES + refused + "/approval", "{'approved': false}");
+        String unasked = begin("inner-gate", "{'q': 1}");
+        String outer = begin("outer-gate", "");
+        await().until(() ->
+                rest.post(INSTANCES + outer + ".1/cancel", "{'reason': 'x'}").status() == 200);
+
+        assertThat(List.of(refused, unasked, outer))
+                .allSatisfy(id -> until(id, "failed"))
+                .map(id ->
+                        rest.post(INSTANCES + id + "/skip", "{'reason': 'x'}").status())
+                .containsExactly(403, 409, 409);
+    }
+
+    @Test
+    void aLateAnswerDoesNotGoToTheNextQuestion() {
+        defined("two-questions", """
+            do:
+              - one: {call: trimtab.approve, with: {group: administrator, question: 'First?', within: PT1H}}
+              - two: {call: trimtab.approve, with: {group: administrator, question: 'Second?', within: PT1H}}
+            """);
+        String id = begin("two-questions", "");
+        String url = INSTANCES + id + "/approval";
+
+        Answer first = rest.post(url, "{'approved': true}");
+        Answer late = rest.post(url, "{'approved': true}");
+
+        assertThat(first.json().at("/waiting/number").asInt()).isEqualTo(2);
+        assertThat(late.status()).isEqualTo(409);
+        assertThat(late.text()).contains("question 2: Second?");
+        rest.post(url, "{'approved': true, 'question': 2}");
+        until(id, "completed");
+    }
+
+    @Test
+    void anUndoTakesBackStepsWithoutCompensateOrNamesThem() {
+        String tasks = """
+            do:
+              - one: {call: trimtab.set, with: {operations: [{target: acme, update: '/traffic-class[traffic-class-id=%1$s]', value: {qci: 1}}]}}
+              - two: {call: trimtab.set, with: {operations: [{target: acme, update: '/traffic-class[traffic-class-id=%1$s]', value: {qci: 2}}]}%2$s}
+              - end: {raise: {error: {type: 'urn:no', status: 500, title: 'no'}}}
+            """;
+        defined("bare", tasks.formatted("bare", ""));
+        defined("partly", tasks.formatted("partly", ", metadata: {compensate: [{back: {set: {n: 0}}}]}"));
+
+        List<String> reasons = Stream.of("bare", "partly")
+                .map(name -> {
+                    String id = begin(name, "");
+                    until(id, "failed");
+                    rest.post(INSTANCES + id + "/cancel", "{'reason': 'wrong'}");
+                    return until(id, "compensated").at("/error/detail").asText();
+                })
+                .toList();
+
+        assertThat(rest.get("/aether/v2.1.x/acme/traffic-class/bare").status()).isEqualTo(404);
+        assertThat(reasons.getFirst()).isEqualTo("cancelled by admin: wrong");
+        assertThat(reasons.getLast()).contains("not undone: one (transaction ").doesNotContain("two");
+    }
+
+    @Test
     void theRequesterIsExcludedUnderAnotherNameAndSoIsAProgram() {
         defined("same-person", """
             schedule:
@@ -191,12 +283,12 @@ final class WorkflowTest {
 
         for (var instance : waiting) {
             assertThatThrownBy(() ->
-                            workflows.steering().decide(ofProvider("renamed", "1", true), instance.id(), true, ""))
+                            workflows.steering().decide(ofProvider("renamed", "1", true), instance.id(), 1, true, ""))
                     .hasMessageContaining("asked for this");
             assertThatThrownBy(() ->
-                            workflows.steering().decide(ofProvider("pipeline", "2", false), instance.id(), true, ""))
+                            workflows.steering().decide(ofProvider("pipeline", "2", false), instance.id(), 1, true, ""))
                     .hasMessageContaining("is not signed in as a person");
-            workflows.steering().decide(ofProvider("ben", "3", true), instance.id(), true, "");
+            workflows.steering().decide(ofProvider("ben", "3", true), instance.id(), 1, true, "");
             assertThat(until(instance.id(), "completed").at("/output/by").asText())
                     .isEqualTo("ben");
         }

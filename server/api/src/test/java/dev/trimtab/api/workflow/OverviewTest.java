@@ -36,7 +36,7 @@ final class OverviewTest {
     private static Instance instance(String id, State.Status status, Instant started, @Nullable Instant ended) {
         var large = TextNode.valueOf("x".repeat(250_000));
         NullNode none = NullNode.getInstance();
-        var state = new State(status, large, List.of(), none, none, null, List.of(), false, List.of(), 0, null);
+        var state = new State(status, large, List.of(), none, none, null, List.of(), false, List.of(), 0, null, null);
         return new Instance(
                 id,
                 "large",

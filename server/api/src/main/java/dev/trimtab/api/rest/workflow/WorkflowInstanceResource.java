@@ -57,8 +57,9 @@ public record WorkflowInstanceResource(Workflows workflows) {
     public WorkflowInstanceDto decide(Call<WorkflowDecisionDto> call) {
         WorkflowDecisionDto body = call.body();
         RequestAudit.note(call.ctx(), body.approved() ? "approved" : "rejected");
-        return whole(
-                workflows.steering().decide(call.principal(), call.param("id"), body.approved(), body.commentOr("")));
+        return whole(workflows
+                .steering()
+                .decide(call.principal(), call.param("id"), body.questionOr(1), body.approved(), body.commentOr("")));
     }
 
     private WorkflowInstanceDto whole(Instance instance) {

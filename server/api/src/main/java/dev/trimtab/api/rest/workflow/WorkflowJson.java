@@ -103,6 +103,7 @@ public final class WorkflowJson {
         return pending.effect() instanceof Effect.Approval approval
                 ? waiting.withGroup(approval.group())
                         .withQuestion(approval.question())
+                        .withNumber(instance.state().questionNumber())
                         .withExcluded(
                                 approval.excludesRequester() ? instance.cause().requester() : null)
                 : waiting;

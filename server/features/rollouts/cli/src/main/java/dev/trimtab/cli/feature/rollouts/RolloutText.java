@@ -108,7 +108,11 @@ final class RolloutText {
             return Plain.line("paused by {}: {}", pause.by(), pause.reason());
         }
         if (waiting != null && waiting.question() != null) {
-            return Plain.line("waiting for {} to approve: trimtab workflows approve {}", waiting.group(), rollout.id());
+            return Plain.line(
+                    "waiting for {} to approve: trimtab workflows approve {} --question {}",
+                    waiting.group(),
+                    rollout.id(),
+                    waiting.number());
         }
         return waiting == null ? "" : Plain.part("waiting for {}", waiting.forValue());
     }
