@@ -20,7 +20,7 @@ export class Approvals {
   }
 
   request(changeSet: string, comment: string, propose = false): Promise<Approval> {
-    return this.http.post(url('/api/v1/approvals'), { changeSet, comment, propose });
+    return this.http.post(url('/api/v1/approvals'), { changeSet, comment, propose }, this.http.consent.query());
   }
 
   approve(id: string, comment: string): Promise<Approval> {
@@ -32,7 +32,10 @@ export class Approvals {
   }
 
   commit(id: string, confirmWithin?: number): Promise<Committed> {
-    return this.http.post(url('/api/v1/approvals/{id}/commit', { id }), undefined, { 'confirm-within': confirmWithin });
+    return this.http.post(url('/api/v1/approvals/{id}/commit', { id }), undefined, {
+      'confirm-within': confirmWithin,
+      ...this.http.consent.query(),
+    });
   }
 
   async withdraw(id: string): Promise<void> {

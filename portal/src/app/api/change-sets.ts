@@ -47,8 +47,11 @@ export class ChangeSets {
     return this.http.get(url('/api/v1/change-sets/{id}/review', { id }), undefined, signal);
   }
 
-  commit(id: string, comment: string, confirmWithin?: number): Promise<Committed> {
-    return this.http.post(url('/api/v1/change-sets/{id}/commit', { id }), comment ? { comment } : {}, { 'confirm-within': confirmWithin });
+  commit(id: string, comment: string, confirmWithin?: number, accepted?: Effect[]): Promise<Committed> {
+    return this.http.post(url('/api/v1/change-sets/{id}/commit', { id }), comment ? { comment } : {}, {
+      'confirm-within': confirmWithin,
+      ...this.http.consent.query(accepted),
+    });
   }
 }
 

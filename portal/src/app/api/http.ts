@@ -1,5 +1,6 @@
 import { inject, Injectable } from '@angular/core';
 import { Router } from '@angular/router';
+import { Consent } from './consent';
 import { Problem } from './problem';
 import { textOf } from './text';
 import { AnswerOf, BodyOf, QueryOf, Url, With } from './url';
@@ -27,6 +28,7 @@ export interface Answer<T> {
 @Injectable({ providedIn: 'root' })
 export class Http {
   private readonly router = inject(Router);
+  readonly consent = inject(Consent);
 
   async get<P extends With<'get'>>(url: Url<P>, query?: QueryOf<P, 'get'>, signal?: AbortSignal): Promise<AnswerOf<P, 'get'>> {
     return (await this.send<AnswerOf<P, 'get'>>('GET', url, { query: query as Query, signal })).body;
@@ -45,7 +47,11 @@ export class Http {
       if (problem.status === 401 && !options.isBackground && this.router.navigated && !this.router.url.startsWith('/login')) {
         void this.router.navigate(['/login'], { queryParams: { to: this.router.url } });
       }
-      throw problem;
+      const needed = problem.body['allow-effects'];
+      if (needed && (await this.consent.ask(problem))) {
+        return this.send(method, url, { ...options, query: { ...options.query, 'allow-effects': needed.join(',') } });
+      }
+      throw needed ? Problem.local('You have not accepted the effects, so nothing was changed.') : problem;
     }
     const text = await textOf(response, options.bytesMax);
     return { body: (text ? JSON.parse(text) : undefined) as T, headers: response.headers };

@@ -18,6 +18,8 @@ interface Body {
   importable?: Importable[];
   approval?: string;
   branch?: string;
+  effects?: components['schemas']['ApiEffect'][];
+  'allow-effects'?: string[];
 }
 
 /** Why a request failed, as the server says it (RFC 9457); `docs/reference/rest.md` lists the types. */

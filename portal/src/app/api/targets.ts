@@ -41,7 +41,10 @@ export const TARGETS = parsePath('/system/targets/target');
 /** And its credentials. */
 export const CREDENTIALS = parsePath('/system/credentials/credential');
 /** What a target may be called. */
-export const TARGET_NAME = { pattern: /^[a-z0-9][a-z0-9.-]{0,62}$/, rule: 'Use small letters, digits, dots and hyphens; begin with a letter or digit.' };
+export const TARGET_NAME = {
+  pattern: /^[a-z0-9][a-z0-9.-]{0,62}$/,
+  rule: 'Use small letters, digits, dots and hyphens; begin with a letter or digit.',
+};
 
 @Injectable({ providedIn: 'root' })
 export class Targets {
@@ -63,7 +66,9 @@ export class Targets {
   /** Those of some targets that Trimtab only observes. */
   async observedAmong(names: string[]): Promise<string[]> {
     const selectors = Map.groupBy(new Set(names), (_, index) => Math.floor(index / NAMES_IN_A_SELECTOR));
-    const pages = await Promise.all([...selectors.values()].map(some => this.select({ selector: `trimtab/name in (${some.join()})`, limit: some.length })));
+    const pages = await Promise.all(
+      [...selectors.values()].map(some => this.select({ selector: `trimtab/name in (${some.join()})`, limit: some.length })),
+    );
     return pages.flatMap(({ entries }) => entries.filter(({ state }) => state?.['observe-only']).map(({ name }) => name));
   }
 
@@ -80,7 +85,10 @@ export class Targets {
   /** Fails if a target has this name, also one that is only in the caller's changes. */
   async requireFree(name: string): Promise<void> {
     if (await this.configurations.find(SYSTEM, entryOf(TARGETS, ['name'], { name }), { depth: 1, ...this.basket.view() })) {
-      throw new Problem(0, { title: 'This name is taken', detail: `The target ${name} exists already. Choose another name, or open it under Targets.` });
+      throw new Problem(0, {
+        title: 'This name is taken',
+        detail: `The target ${name} exists already. Choose another name, or open it under Targets.`,
+      });
     }
   }
 
@@ -116,7 +124,10 @@ export class Targets {
 
   /** Gives the backend its configuration again. With `dry-run`, it only answers with the plan. */
   correct(name: string, options: CorrectionOptions): Promise<components['schemas']['Correction']> {
-    return this.http.post(url('/api/v1/targets/{target}/drift/correct', { target: name }), undefined, options);
+    return this.http.post(url('/api/v1/targets/{target}/drift/correct', { target: name }), undefined, {
+      ...options,
+      ...this.http.consent.query(),
+    });
   }
 
   /** The edits that would make what the backend has the configuration. */

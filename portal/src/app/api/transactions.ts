@@ -15,7 +15,10 @@ export type Status = Exclude<TargetResult['status'], undefined>;
 export class Transactions {
   private readonly http = inject(Http);
 
-  list(query: QueryOf<'/api/v1/transactions', 'get'> = {}, signal?: AbortSignal): Promise<{ transactions: Transaction[]; next?: number; oldest?: { time: string } }> {
+  list(
+    query: QueryOf<'/api/v1/transactions', 'get'> = {},
+    signal?: AbortSignal,
+  ): Promise<{ transactions: Transaction[]; next?: number; oldest?: { time: string } }> {
     return this.http.get(url('/api/v1/transactions'), query, signal);
   }
 
@@ -43,15 +46,18 @@ export class Transactions {
 
   /** What undoing a transaction would change now; fails where that is not possible. */
   async previewUndo(index: number): Promise<Warned & { edits: Edit[]; effects: Effect[]; previews?: Preview[] }> {
-    const { targets, effects, ...rest } = await this.http.post(url('/api/v1/transactions/{index}/rollback', { index }), undefined, { 'dry-run': true });
+    const { targets, effects, ...rest } = await this.http.post(url('/api/v1/transactions/{index}/rollback', { index }), undefined, {
+      'dry-run': true,
+    });
     return { ...rest, edits: editsOf(targets), effects: effects ?? [] };
   }
 
   /** Undoes a transaction with another one, or asks for the approval that this needs. */
   async undo(index: number, comment: string): Promise<{ transaction?: number; approval?: string }> {
-    const options = { query: { comment: comment || undefined }, headers: { Prefer: 'request-approval' } };
+    const options = { query: { comment: comment || undefined, ...this.http.consent.query() }, headers: { Prefer: 'request-approval' } };
     try {
-      return (await this.http.send<{ transaction?: number }>('POST', url('/api/v1/transactions/{index}/rollback', { index }), options)).body;
+      return (await this.http.send<{ transaction?: number }>('POST', url('/api/v1/transactions/{index}/rollback', { index }), options))
+        .body;
     } catch (error) {
       const { approval } = Problem.from(error);
       if (approval) return { approval };

@@ -49,7 +49,10 @@ export class Workflows {
     return this.http.get(url('/api/v1/workflows/{name}', { name }), { version }, signal);
   }
 
-  instances(query: QueryOf<'/api/v1/workflow-instances', 'get'> = {}, signal?: AbortSignal): Promise<{ total: number; instances: Instance[] }> {
+  instances(
+    query: QueryOf<'/api/v1/workflow-instances', 'get'> = {},
+    signal?: AbortSignal,
+  ): Promise<{ total: number; instances: Instance[] }> {
     return this.http.get(url('/api/v1/workflow-instances'), query, signal);
   }
 
@@ -58,11 +61,18 @@ export class Workflows {
   }
 
   async plan(name: string, input: unknown): Promise<Plan> {
-    return (await this.http.send<Plan>('POST', url('/api/v1/workflows/{name}/instances', { name }), { query: { 'dry-run': true }, body: input })).body;
+    return (
+      await this.http.send<Plan>('POST', url('/api/v1/workflows/{name}/instances', { name }), { query: { 'dry-run': true }, body: input })
+    ).body;
   }
 
   async start(name: string, input: unknown): Promise<Instance> {
-    return (await this.http.send<Instance>('POST', url('/api/v1/workflows/{name}/instances', { name }), { body: input })).body;
+    return (
+      await this.http.send<Instance>('POST', url('/api/v1/workflows/{name}/instances', { name }), {
+        query: this.http.consent.query(),
+        body: input,
+      })
+    ).body;
   }
 
   async decide(id: string, decision: Decision, body: object): Promise<Instance> {

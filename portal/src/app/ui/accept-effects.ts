@@ -1,15 +1,17 @@
-import { Component, computed, input, linkedSignal } from '@angular/core';
+import { Component, computed, DestroyRef, inject, input, linkedSignal } from '@angular/core';
 import { Effect } from '../api/change-sets';
+import { Consent } from '../api/consent';
+import { besides } from './effects-note';
 import type { Overwrite } from './overwrites-note';
 
 /** Asks whether a change is meant to destroy or overwrite things. It shows nothing if it does neither, and asks again when they change. */
 @Component({
   selector: 'tt-accept-effects',
   template: `
-    @if (effects().length) {
+    @if (others().length) {
       <label class="row">
         <input type="checkbox" [checked]="isTicked()" (change)="isTicked.set(!isTicked())" />
-        I accept {{ effects().length === 1 ? 'the effect' : 'the ' + effects().length + ' effects' }} that an undo cannot repair
+        I accept {{ others().length === 1 ? 'the destructive effect' : 'the ' + others().length + ' destructive effects' }}
       </label>
     }
     @if (overwrites().length) {
@@ -23,10 +25,19 @@ import type { Overwrite } from './overwrites-note';
 })
 export class AcceptEffects {
   readonly effects = input.required<Effect[]>();
-  private readonly text = computed(() => JSON.stringify(this.effects()));
-  protected readonly isTicked = linkedSignal({ source: this.text, computation: () => false });
   readonly overwrites = input<Overwrite[]>([]);
+  protected readonly others = computed(() => besides(this.effects(), this.overwrites()));
+  private readonly text = computed(() => JSON.stringify(this.others()));
+  protected readonly isTicked = linkedSignal({ source: this.text, computation: () => false });
   private readonly values = computed(() => JSON.stringify(this.overwrites()));
   protected readonly mayOverwrite = linkedSignal({ source: this.values, computation: () => false });
-  readonly isAccepted = computed(() => (!this.effects().length || this.isTicked()) && (!this.overwrites().length || this.mayOverwrite()));
+  readonly isAccepted = computed(() => (!this.others().length || this.isTicked()) && (!this.overwrites().length || this.mayOverwrite()));
+
+  constructor() {
+    const accepted = () => [
+      ...(this.isTicked() ? this.others().map(effect => effect.kind) : []),
+      ...(this.mayOverwrite() ? ['overwrite'] : []),
+    ];
+    inject(DestroyRef).onDestroy(inject(Consent).add(accepted));
+  }
 }

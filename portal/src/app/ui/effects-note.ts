@@ -1,13 +1,23 @@
-import { Component, input } from '@angular/core';
+import { Component, computed, input } from '@angular/core';
 import { Effect } from '../api/change-sets';
+import type { Overwrite } from './overwrites-note';
 
-/** What a change does that an undo cannot repair. */
+/** The kinds of effects that do harm although an undo can take them back. */
+const REPAIRABLE = ['overwrite', 'resume', 'replace-keys'];
+
+/** The effects that a list of overwritten values does not show already. */
+export function besides(effects: Effect[], overwrites: Overwrite[]): Effect[] {
+  const targets = new Set(overwrites.map(one => one.target));
+  return effects.filter(effect => effect.kind !== 'overwrite' || !targets.has(effect.target));
+}
+
+/** The destructive effects of a change. */
 @Component({
   selector: 'tt-effects',
   template: `
-    <h2>An undo cannot repair this</h2>
+    <h2>{{ heading() }}</h2>
     <ul tabindex="0" aria-label="Destructive effects">
-      @for (effect of effects(); track $index) {
+      @for (effect of shown(); track $index) {
         <li>
           <b>{{ place(effect) }}</b> {{ effect.text }}
         </li>
@@ -15,12 +25,17 @@ import { Effect } from '../api/change-sets';
     </ul>
   `,
   styleUrl: './warning-note.scss',
-  host: { role: 'alert' },
+  host: { role: 'alert', '[style.display]': "shown().length ? null : 'none'" },
 })
 export class EffectsNote {
   readonly effects = input.required<Effect[]>();
+  readonly overwrites = input<Overwrite[]>([]);
+  protected readonly shown = computed(() => besides(this.effects(), this.overwrites()));
+  protected readonly heading = computed(() =>
+    this.shown().some(effect => REPAIRABLE.includes(effect.kind)) ? 'This needs your consent' : 'An undo cannot repair this',
+  );
 
   protected place({ target, backend, system }: Effect): string {
-    return `${[target, system || backend].filter(Boolean).join(', ')}:`;
+    return `${[target, system || (backend === 'default' ? '' : backend)].filter(Boolean).join(', ')}:`;
   }
 }

@@ -80,7 +80,7 @@ export class LoopPage {
       const told = { effects, warnings, 'not-in-effect': values };
       if ((effects ?? warnings ?? values) && JSON.stringify(told) !== JSON.stringify(this.told()[id]))
         this.told.update(shown => ({ ...shown, [id]: told }));
-      else await this.changeSets.commit(id, '');
+      else await this.changeSets.commit(id, '', undefined, effects);
     });
   }
 

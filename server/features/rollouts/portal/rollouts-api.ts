@@ -41,12 +41,12 @@ export class Rollouts {
   }
 
   startChange(wanted: Wanted, comment: string, pace: Pace): Promise<Rollout> {
-    return this.http.post(url('/api/v1/rollouts/changes'), { ...wanted, comment }, pace);
+    return this.http.post(url('/api/v1/rollouts/changes'), { ...wanted, comment }, { ...pace, ...this.http.consent.query() });
   }
 
   /** Makes a verified transaction, or a dry run of it. */
   verify(wanted: Wanted, comment: string, isDryRun: boolean): Promise<components['schemas']['ApiChange']> {
-    return this.http.post(url('/api/v1/transactions'), { ...wanted, comment }, { 'dry-run': isDryRun });
+    return this.http.post(url('/api/v1/transactions'), { ...wanted, comment }, { 'dry-run': isDryRun, ...this.http.consent.query() });
   }
 
   verification(index: number, signal?: AbortSignal): Promise<Verification> {
@@ -62,7 +62,7 @@ export class Rollouts {
   }
 
   undo(id: string): Promise<Rollout> {
-    return this.http.post(url('/api/v1/rollouts/{id}/undo', { id }));
+    return this.http.post(url('/api/v1/rollouts/{id}/undo', { id }), undefined, this.http.consent.query());
   }
 
   pause(id: string, reason: string): Promise<Rollout> {

@@ -7,6 +7,7 @@ import { formatPath } from '../../model/path';
 import { writeAccess } from '../../ui/access';
 import { Attempt } from '../../ui/attempt';
 import { EditsTable } from '../../ui/edits-table';
+import { AcceptEffects } from '../../ui/accept-effects';
 import { EffectsNote } from '../../ui/effects-note';
 import { ProblemNote } from '../../ui/problem-note';
 import { Drawing } from './drawing';
@@ -16,14 +17,30 @@ import { defaults, Wanted } from './wanted';
 /** What a workflow does, and its start: after a look at what it would change. */
 @Component({
   selector: 'tt-start-workflow',
-  imports: [Drawing, EditsTable, EffectsNote, InputField, ProblemNote, RouterLink],
+  imports: [AcceptEffects, Drawing, EditsTable, EffectsNote, InputField, ProblemNote, RouterLink],
   templateUrl: './start-workflow.html',
   styles: `
-    .card, tt-problem { display: block; margin-top: 10px; }
-    .stack { display: grid; }
-    .two { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(100%, 380px), 1fr)); align-items: start; gap: 16px; margin-top: 16px; }
-    h3 { margin-bottom: 4px; }
-    .card + h2 { margin-top: 20px; }
+    .card,
+    tt-problem {
+      display: block;
+      margin-top: 10px;
+    }
+    .stack {
+      display: grid;
+    }
+    .two {
+      display: grid;
+      grid-template-columns: repeat(auto-fit, minmax(min(100%, 380px), 1fr));
+      align-items: start;
+      gap: 16px;
+      margin-top: 16px;
+    }
+    h3 {
+      margin-bottom: 4px;
+    }
+    .card + h2 {
+      margin-top: 20px;
+    }
   `,
 })
 export class StartWorkflowPage {
@@ -36,8 +53,16 @@ export class StartWorkflowPage {
   protected readonly maySteer = computed(() => this.steer() === 'all');
   private readonly define = writeAccess(signal(SYSTEM), signal(WORKFLOWS));
   protected readonly mayDefine = computed(() => this.define() === 'all');
-  protected readonly workflow = resource({ params: () => this.name(), loader: ({ params, abortSignal }) => this.api.get(params, undefined, abortSignal) });
-  protected readonly entry = computed(() => ({ path: formatPath([...WORKFLOWS.slice(0, -1), { name: 'workflow', keys: { name: this.name(), version: this.workflow.value()!.version } }]) }));
+  protected readonly workflow = resource({
+    params: () => this.name(),
+    loader: ({ params, abortSignal }) => this.api.get(params, undefined, abortSignal),
+  });
+  protected readonly entry = computed(() => ({
+    path: formatPath([
+      ...WORKFLOWS.slice(0, -1),
+      { name: 'workflow', keys: { name: this.name(), version: this.workflow.value()!.version } },
+    ]),
+  }));
 
   /** Where the definition does not say what it wants, people write JSON. */
   protected readonly wanted = computed<Wanted>(() => {
