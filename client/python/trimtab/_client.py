@@ -78,7 +78,8 @@ class Trimtab:
         """Makes a change. Returns when it is durable or, for up to `wait` seconds, when the backends have answered."""
         seconds = min(math.ceil(wait), WAIT_SECONDS_MAX)
         headers = {"Idempotency-Key": str(uuid.uuid4())} | ({"Prefer": f"wait={seconds}"} if seconds > 0 else {})
-        return self._send(change, Request("POST", "/api/v1/transactions", {}, headers, change.body(), 60 + seconds))
+        query = {"allow-effects": ",".join(change.allowed_effects)} if change.allowed_effects else {}
+        return self._send(change, Request("POST", "/api/v1/transactions", query, headers, change.body(), 60 + seconds))
 
     def propose(self, change: Change, wait: float = 0) -> Outcome:
         """Deprecated: it commits, so it is named `commit`."""

@@ -21,6 +21,7 @@ class Change:
         self.revision = revision
         self.comment = comment
         self.operations: list[dict[str, Any]] = []
+        self.allowed_effects: list[str] = []
 
     def set(self, path: str, value: Any) -> Change:
         """Sets a leaf, or merges a value into a container or list entry."""
@@ -34,6 +35,11 @@ class Change:
     def because(self, comment: str) -> Change:
         """Says why, for the history."""
         self.comment = comment
+        return self
+
+    def allowing_effects(self, *kinds: str) -> Change:
+        """Allows kinds of destructive effects, such as "uninstall". Any other effect blocks the change."""
+        self.allowed_effects += kinds
         return self
 
     def body(self) -> dict[str, Any]:

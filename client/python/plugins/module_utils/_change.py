@@ -121,7 +121,7 @@ def _preconditions(preview: Json) -> Json:
 def _commit(module: Module, body: Json, preview: Json, findings: list[Json]) -> bool:
     """Returns whether the configuration has changed."""
     wait = 0 if module.params["propose"] else module.params["wait"]
-    flags = _flags(module, "propose", "undo_if_refused", "no_overwrite")
+    flags = _flags(module, "propose", "undo_if_refused", "no_overwrite") | {"allow_effects": module.consent()}
     try:
         answer = module.write(lambda: module.api.transact(body | _preconditions(preview), wait, **flags)).body
     except RefusedError as refusal:
@@ -139,7 +139,7 @@ def _commit(module: Module, body: Json, preview: Json, findings: list[Json]) -> 
     module.result |= given(answer, "transaction", "targets") | {"allocated": answer.get("allocated", [])}
     for warning in answer.get("warnings", []):
         module.warn(warning)
-    module.require_allowed(answer.get("effects", []), "the change is committed, and unlike its dry run it has")
+    module.result["effects"] = answer.get("effects", [])
     failures = []
     changed = {one["target"] for one in preview["targets"]} if answer["changed"] else set()
     for target in answer["targets"] if wait else []:

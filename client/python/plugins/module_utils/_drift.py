@@ -145,7 +145,7 @@ def _settle(module: Module, how: str, **query: Any) -> list[Json]:
     def send(**page: Any) -> Any:
         if query.get("dry_run"):
             return module.api.settle_drift(how, **query, **page).body
-        return module.write(lambda: module.api.settle_drift(how, **query, **page)).body
+        return module.write(lambda: module.api.settle_drift(how, allow_effects=module.consent(), **query, **page)).body
 
     return list(_pages(module, send))
 

@@ -108,10 +108,17 @@ class Module(AnsibleModule):  # type: ignore[misc]
                     lines += [sign + line for line in json.dumps(edit[name], indent=2, ensure_ascii=False).splitlines()]
             self.diff.append({"prepared": "\n".join(lines) + "\n"})
 
+    def consent(self) -> str | None:
+        """The parameter allow-effects of a request. A task that corrects drift is meant to overwrite."""
+        kinds = self.params["allow_effects"] + (["overwrite"] if self.params.get("drift") == "correct" else [])
+        return ",".join(kinds) or None
+
     def require_allowed(self, effects: list[Json], outcome: str) -> None:
+        """Fails where the server would refuse the request, so that check mode shows it too."""
         self.result["effects"] = effects
-        if others := [effect for effect in effects if effect["kind"] not in self.params["allow_effects"]]:
-            texts = summary([f"{one['target']} {one['system']}: {one['text']} ({one['kind']})" for one in others])
+        allowed = ["unknown", *(self.consent() or "").split(",")]
+        if others := [effect for effect in effects if effect["kind"] not in allowed]:
+            texts = summary([f"{_place(one)}: {one['text']} ({one['kind']})" for one in others])
             raise TaskError(f"{outcome} destructive effects that allow_effects does not list: {texts}")
 
     def write(self, send: Callable[[], Answer]) -> Answer:
@@ -146,3 +153,7 @@ def _lacks_space(value: Any) -> bool:
     if isinstance(value, dict):
         return any(_lacks_space(one) or (one is None and ":" in name) for name, one in value.items())
     return isinstance(value, list) and any(map(_lacks_space, value))
+
+
+def _place(effect: Json) -> str:
+    return f"{effect['target']} {effect['system']}".strip()

@@ -2,6 +2,8 @@ package dev.trimtab.client;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.UUID;
 
 /** Operations on one target that become one transaction. Not thread-safe. */
@@ -9,6 +11,8 @@ public final class Change {
     private final String target;
     private final ObjectNode body = Json.object();
     private final ArrayNode operations = body.putArray("operations");
+
+    private final List<String> allowedEffects = new ArrayList<>();
 
     public Change(String target) {
         this.target = target;
@@ -37,6 +41,12 @@ public final class Change {
         return this;
     }
 
+    /** Allows kinds of destructive effects, such as {@code uninstall} or {@code overwrite}. Any other effect blocks the change. */
+    public Change allowingEffects(String... kinds) {
+        allowedEffects.addAll(List.of(kinds));
+        return this;
+    }
+
     public boolean isEmpty() {
         return operations.isEmpty();
     }
@@ -50,8 +60,9 @@ public final class Change {
     }
 
     ApiRequest request() {
-        return new ApiRequest("POST", "/api/v1/transactions")
+        var request = new ApiRequest("POST", "/api/v1/transactions")
                 .body(body)
                 .header("Idempotency-Key", UUID.randomUUID().toString());
+        return allowedEffects.isEmpty() ? request : request.query("allow-effects", String.join(",", allowedEffects));
     }
 }

@@ -27,7 +27,7 @@ public record Outcome(Status status, long transaction, JsonNode document) {
         REFUSED,
         /** The target has changed since it was read. Read again. */
         CONFLICT,
-        /** A guard rail, a pending commit, an approval rule or Git is in the way. The loop can go on. */
+        /** A guard rail, a pending commit, an approval rule, Git or an effect that the change does not allow is in the way. The loop can go on. */
         BLOCKED,
         /** The loop may only propose. The change waits for a reviewer. */
         PROPOSED
