@@ -49,6 +49,7 @@ paths:
       tags: [workflows]
       summary: Start a workflow, or see what it would do
       parameters:
+        - {$ref: '#/components/parameters/allow-effects'}
         - name: version
           in: query
           description: The newest enabled one if it is left out.
@@ -167,6 +168,7 @@ paths:
       x-right: administers
       tags: [workflows]
       summary: Retry the failed step of an instance
+      parameters: [{$ref: '#/components/parameters/allow-effects'}]
       responses: &steered
         <<: *read-one
         '200': *instance-now

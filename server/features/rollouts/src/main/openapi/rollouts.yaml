@@ -35,6 +35,7 @@ paths:
         A rollout is an instance of the workflow rollout, with the same id and the same rights. The version is first validated for every
         cluster. An earlier rollout of the deployment that only waits for skipped clusters ends.
       parameters:
+        - {$ref: '#/components/parameters/allow-effects'}
         - &rollout-key
           name: Idempotency-Key
           in: header
@@ -73,6 +74,8 @@ paths:
       summary: Roll out a change to many targets in waves
       description: The body is a transaction, which is first validated as a whole. The targets that it would change are the members. The rollout is an instance of the workflow change-rollout, and each wave is a transaction of the caller.
       parameters: &rollout-options
+        - {$ref: '#/components/parameters/allow-effects'}
+        - {$ref: '#/components/parameters/no-overwrite'}
         - *rollout-key
         - {name: policy, in: query, description: 'An entry of /system/rollouts/policy. Without one the waves are 10 %, 25 % and the rest.', schema: {type: string}}
         - name: waves
@@ -181,6 +184,7 @@ paths:
       x-right: administers
       tags: [rollouts]
       summary: Resume a rollout that is paused or has failed
+      parameters: [{$ref: '#/components/parameters/allow-effects'}]
       responses: *rollout-steered
   /api/v1/rollouts/{id}/abort:
     parameters: *rollout
@@ -214,7 +218,7 @@ paths:
         The undo is a rollout of its own, an instance of the workflow undo-rollout. Each wave undoes one transaction with the caller's rights,
         and waits for its devices. Values that have changed since stay. A rollout that is catching up ends.
         The undo of a bundle is a rollout of the earlier version, under the deployment's policy and without a comment.
-      parameters: [*rollout-key, *rollout-comment]
+      parameters: [{$ref: '#/components/parameters/allow-effects'}, *rollout-key, *rollout-comment]
       responses: *rollout-started
   /api/v1/rollouts/{id}/undo/preview:
     parameters: *rollout

@@ -130,6 +130,11 @@ public final class Definition {
         return dialect() == Dialect.STANDARD && source.variables().contains(variable);
     }
 
+    /** The definition as it was written. */
+    public String text() {
+        return source.text();
+    }
+
     public String name() {
         return document.name();
     }

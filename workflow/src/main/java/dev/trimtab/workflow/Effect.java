@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** What has to be done, or to happen, before an instance can go on. */
@@ -67,14 +68,24 @@ public sealed interface Effect {
      * @param revisions that targets must be at
      * @param undone transaction that it takes back, in place of operations; 0 for none
      * @param keepsNewer whether that undo leaves out the values that have changed since, and is not refused for them
+     * @param allowEffects the kinds of destructive effects that it may have
      */
     record Change(
             List<Write> operations,
             JsonNode revisions,
             String comment,
             long undone,
-            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean keepsNewer)
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean keepsNewer,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> allowEffects)
             implements Effect {
+        public Change {
+            allowEffects = Objects.requireNonNullElse(allowEffects, List.of()); // most stored steps lack it
+        }
+
+        public Change(List<Write> operations, JsonNode revisions, String comment, long undone, boolean keepsNewer) {
+            this(operations, revisions, comment, undone, keepsNewer, List.of());
+        }
+
         public Change(List<Write> operations, JsonNode revisions, String comment, long undone) {
             this(operations, revisions, comment, undone, false);
         }

@@ -3,6 +3,7 @@ package dev.trimtab.workflow;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.base.Splitter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -26,9 +27,9 @@ final class Functions {
             "trimtab.get",
             Set.of("target", "path", "content"),
             "trimtab.set",
-            Set.of("operations", "expected", "comment"),
+            Set.of("operations", "expected", "comment", "allow-effects"),
             "trimtab.undo",
-            Set.of("transaction", "comment"),
+            Set.of("transaction", "comment", "allow-effects"),
             "trimtab.require",
             Set.of("transaction", "outcome", "target", "path", "places", "condition", "within", "steady-for"),
             "trimtab.approve",
@@ -180,7 +181,9 @@ final class Functions {
                             writes(with.path("operations")),
                             object(with, "expected"),
                             with.path("comment").asText(""),
-                            0);
+                            0,
+                            false,
+                            allowedEffects(with));
                 case "trimtab.undo" -> undo(with);
                 case "trimtab.require" -> requirement(with, now, dialect);
                 case "trimtab.approve" ->
@@ -258,7 +261,17 @@ final class Functions {
             throw new IllegalArgumentException("'transaction' names no transaction");
         }
         String comment = with.path("comment").asText("Undoes transaction " + transaction);
-        return new Effect.Change(List.of(), JsonNodeFactory.instance.objectNode(), comment, transaction);
+        return new Effect.Change(
+                List.of(), JsonNodeFactory.instance.objectNode(), comment, transaction, false, allowedEffects(with));
+    }
+
+    /** The argument is a list of kinds, or one text with commas. */
+    private static List<String> allowedEffects(JsonNode with) {
+        JsonNode kinds = with.path("allow-effects");
+        return (kinds.isArray() ? kinds.valueStream() : Stream.of(kinds))
+                .flatMap(
+                        one -> Splitter.on(',').trimResults().omitEmptyStrings().splitToStream(one.asText()))
+                .toList();
     }
 
     /** 0 for null, which a change gives that had nothing to do. */

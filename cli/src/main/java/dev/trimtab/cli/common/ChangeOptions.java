@@ -52,6 +52,7 @@ public final class ChangeOptions extends Arguments {
     private final Supplier<Boolean> yes = flag(
             "-y, --yes", "does not ask for confirmation, and allows the destructive effects that the preview lists");
     private final ConsentOption consent = options(new ConsentOption());
+    private boolean leavesDrift;
 
     /** The dry run that comes before a question. */
     ApiRequest forPlan(ApiRequest request) {
@@ -65,9 +66,22 @@ public final class ChangeOptions extends Arguments {
     /** Allows what a preview lists: its effects, and the values of others that it has found at devices. */
     void agreeTo(ApiChangeDto preview) {
         consent.agreeTo(preview.effectsOrEmpty());
-        if (overwrites(preview)) {
+        if (overwrites(preview) && !leavesDrift) {
             consent.agreeToOverwrite();
         }
+    }
+
+    /** Notes that the change goes out in waves. They leave a target with drift as it is, unless the option itself allows to overwrite. */
+    public void goInWaves() {
+        leavesDrift = !consent.allowsAll(List.of("overwrite"));
+    }
+
+    ApiChangeDto withoutHarmThatWavesAvoid(ApiChangeDto preview) {
+        return leavesDrift
+                ? preview.withEffects(preview.effectsOrEmpty().stream()
+                        .filter(effect -> !effect.kind().equals("overwrite"))
+                        .toList())
+                : preview;
     }
 
     /** Whether {@code --allow-effects} covers all harm that a preview lists. */

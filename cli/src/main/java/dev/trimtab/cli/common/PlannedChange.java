@@ -90,7 +90,7 @@ public final class PlannedChange extends Arguments {
 
         Answer dryRun = api.send(options.forPlan(request));
         JsonNode answer = dryRun.body();
-        var plan = ApiChangeDto.of(answer);
+        ApiChangeDto plan = options.withoutHarmThatWavesAvoid(ApiChangeDto.of(answer));
         ChangeOutput.warn(terminal, dryRun);
         if (!plan.changed() && (options.waits() || !plan.warningsOrEmpty().isEmpty()) && !options.dryRun()) {
             return change.applyAsInt(plan); // the backends may not have it yet, or it supersedes a rollout

@@ -96,6 +96,9 @@ public final class RolloutOption extends Arguments {
         if (!isGiven(options) && !verify.isGiven(options)) {
             return change.make(api, body);
         }
+        if (isGiven(options)) {
+            options.goInWaves();
+        }
         if (isGiven(options) && (change.canAsk() || options.dryRun())) {
             starter()
                     .preview(api, verify.in(body, options), wanted(options, change.output()))

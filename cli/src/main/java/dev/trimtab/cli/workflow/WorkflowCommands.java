@@ -2,6 +2,7 @@ package dev.trimtab.cli.workflow;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.cli.client.Call;
+import dev.trimtab.cli.common.ConsentOption;
 import dev.trimtab.cli.common.ExitCode;
 import dev.trimtab.cli.common.OutputOptions;
 import dev.trimtab.cli.grammar.Declaration;
@@ -39,9 +40,12 @@ public final class WorkflowCommands {
         cancelFailed(workflows.verb(
                 "cancel-failed",
                 "Cancels all failed instances of a workflow. Their changes stay. Give the reason with -m."));
+        Declaration retry = workflows.verb("retry", "Retries the failed step of an instance.");
+        ConsentOption consent = retry.options(new ConsentOption());
         decide(
-                workflows.verb("retry", "Retries the failed step of an instance."),
-                (id, _) -> Call.of(WorkflowsApi.RETRY_WORKFLOW_INSTANCE, id).rawBody(Json.object()));
+                retry,
+                (id, _) -> consent.addTo(
+                        Call.of(WorkflowsApi.RETRY_WORKFLOW_INSTANCE, id).rawBody(Json.object())));
         decide(
                 workflows.verb("resume", "Resumes a paused instance."),
                 (id, _) -> Call.of(WorkflowsApi.RESUME_WORKFLOW_INSTANCE, id).rawBody(Json.object()));
@@ -82,6 +86,7 @@ public final class WorkflowCommands {
         var earlierKey = start.option(
                 "--idempotency-key KEY",
                 "makes a retry safe: give the key of the earlier attempt, and no second instance is started");
+        var consent = start.options(new ConsentOption());
         var wait = new WorkflowWait(start);
         OutputOptions output = start.output();
         start.runs(api -> {
@@ -99,7 +104,8 @@ public final class WorkflowCommands {
                 return WorkflowWait.verdict(WorkflowPlanDto.of(answer).status());
             }
             String key = earlierKey.get().isEmpty() ? UUID.randomUUID().toString() : earlierKey.get();
-            return wait.print(api, call.header("Idempotency-Key", key).json(api), output);
+            return wait.print(
+                    api, consent.addTo(call).header("Idempotency-Key", key).json(api), output);
         });
     }
 

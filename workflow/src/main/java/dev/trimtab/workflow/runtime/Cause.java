@@ -15,12 +15,14 @@ import org.jspecify.annotations.Nullable;
  * @param account of the requester, as in {@link Actor}
  * @param workflows how many instances of each workflow have started each other since, by a change or by {@code run}
  * @param starter null unless somebody has started this very instance
+ * @param terms null for an instance of data format 7 or earlier
  */
 public record Cause(
         String requester,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String account,
         Map<String, Integer> workflows,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Starter starter) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Starter starter,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable WriteTerms terms) {
     /**
      * Whose rights an instance depends on, with the groups that they had then.
      *
@@ -37,7 +39,17 @@ public record Cause(
                 requester,
                 account,
                 workflows,
-                new Starter(principal.subject(), principal.groups(), principal.method(), isAuthor));
+                new Starter(principal.subject(), principal.groups(), principal.method(), isAuthor),
+                terms);
+    }
+
+    Cause on(@Nullable WriteTerms other) {
+        return new Cause(requester, account, workflows, starter, other);
+    }
+
+    /** An instance that was running at the upgrade keeps its consent to the kinds of effects that existed before. */
+    WriteTerms termsOrEarlier() {
+        return terms == null ? WriteTerms.of(EarlierWorkflows.CONSENT) : terms;
     }
 
     boolean isOwnOf(Principal principal) {
@@ -59,7 +71,7 @@ public record Cause(
     }
 
     static Cause by(Actor requester) {
-        return new Cause(requester.name(), requester.account(), Map.of(), null);
+        return new Cause(requester.name(), requester.account(), Map.of(), null, WriteTerms.NONE);
     }
 
     boolean isRequestOf(Principal principal) {
@@ -70,7 +82,7 @@ public record Cause(
     static Cause of(Instance instance) {
         Map<String, Integer> workflows = new HashMap<>(instance.cause().workflows());
         workflows.merge(instance.workflow(), 1, Integer::sum);
-        return new Cause(instance.cause().requester(), instance.cause().account(), workflows, null);
+        return new Cause(instance.cause().requester(), instance.cause().account(), workflows, null, WriteTerms.NONE);
     }
 
     boolean isLoopFor(String workflow) {

@@ -1,6 +1,7 @@
 package dev.trimtab.workflow.runtime;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import dev.trimtab.core.command.Consent;
 import dev.trimtab.core.port.alarm.Resource;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
@@ -68,7 +69,7 @@ public record Instance(
 
     public Instance { // a record of data format 2 has neither
         dialect = Objects.requireNonNullElse(dialect, Dialect.ORIGINAL);
-        cause = Objects.requireNonNullElse(cause, Cause.by(by));
+        cause = Objects.requireNonNullElse(cause, Cause.by(by).on(null));
     }
 
     /** The node of {@code system} whose rights are those on this instance. */
@@ -100,6 +101,25 @@ public record Instance(
     Instance paused(@Nullable Pause next) {
         return new Instance(
                 id, workflow, version, by, key, started, ended, parent, heard, keepsKey, state, dialect, cause, next);
+    }
+
+    /** Returns this instance with the consent to more effects. */
+    Instance allowing(Consent more) {
+        return new Instance(
+                id,
+                workflow,
+                version,
+                by,
+                key,
+                started,
+                ended,
+                parent,
+                heard,
+                keepsKey,
+                state,
+                dialect,
+                cause.on(cause.termsOrEarlier().allowing(more)),
+                pause);
     }
 
     /** A pause ends when the instance ends, or begins to be undone. */

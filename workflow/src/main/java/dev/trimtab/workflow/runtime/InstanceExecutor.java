@@ -10,6 +10,9 @@ import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.Consent;
+import dev.trimtab.core.command.ConsentRequiredException;
+import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.RollbackCommand;
 import dev.trimtab.core.command.TargetLockedException;
 import dev.trimtab.core.log.RecordChange;
@@ -273,7 +276,8 @@ final class InstanceExecutor {
     }
 
     private interface Act {
-        @Nullable State get() throws ProblemException;
+        @Nullable
+        State get() throws ProblemException;
     }
 
     /** Pauses in place of a step for which whoever started the instance has lost the right. An undo was agreed with its change. */
@@ -435,7 +439,7 @@ final class InstanceExecutor {
         runner.crashes().survived(kept.instance().id());
         try {
             CommitResult result = parts.transactions()
-                    .commit(command(pending, change, made, commit.isUndo(), commit.author())
+                    .commit(onTerms(command(pending, change, made, commit.isUndo(), commit.author()), commit)
                             .awaiting(commit.confirmation()));
             kept = instances.find(made).orElseThrow();
             // If the transaction was made by an earlier attempt, the instance may be further already.
@@ -454,6 +458,13 @@ final class InstanceExecutor {
                     && !required.request().isEmpty()) {
                 return awaitDecision(required);
             }
+            if (e instanceof ConsentRequiredException refusal) {
+                throw new ProblemException(Problem.standard(
+                        "runtime",
+                        409,
+                        refusal.failure().message() + ": trimtab workflows retry "
+                                + kept.instance().id() + " --" + Consent.OPTION + " " + Consent.to(refusal.effects())));
+            }
             if (e instanceof TargetLockedException) {
                 return sleep(now().plus(LOCK_POLL));
             }
@@ -463,6 +474,24 @@ final class InstanceExecutor {
             }
             throw e;
         }
+    }
+
+    /** A step has its own consent and that of the instance's starter. An undo that the workflow makes by itself never waits for consent. */
+    private Command onTerms(Command command, StepFunction.Commit commit) {
+        if (state.undoing() || (commit.isUndo() && commit.author() == null)) {
+            return command.allowing(Consent.of(DestructiveEffect.Kind.values()));
+        }
+        return command.allowing(consent().and(Consent.parse(commit.change().allowEffects())))
+                .withNoOverwrite(
+                        kept.instance().cause().termsOrEarlier().noOverwrite() && !command.is(Source.Trait.AUTOMATIC));
+    }
+
+    private Consent consent() {
+        return kept.instance()
+                .cause()
+                .termsOrEarlier()
+                .consent()
+                .and(runner.earlier().consentOf(workflow));
     }
 
     /** No change is made that the instance could not remember afterwards. */
@@ -672,7 +701,7 @@ final class InstanceExecutor {
                             child.version(),
                             kept.instance().by(),
                             child.input(),
-                            Cause.of(kept.instance())),
+                            Cause.of(kept.instance()).on(kept.instance().cause().terms())),
                     workflow,
                     child.await() ? kept.instance().id() : null);
             List<RecordChange> changes = new ArrayList<>(instances.creation(begun));

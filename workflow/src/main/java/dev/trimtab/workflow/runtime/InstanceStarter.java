@@ -38,8 +38,14 @@ public final class InstanceStarter {
      * @param version null for the newest that can be started
      * @throws FailureException with {@code FailedPrecondition} if there is an instance for the same object
      */
+    public Instance start(
+            Principal principal, String name, @Nullable String version, JsonNode input, WriteTerms terms) {
+        return start(runner.newId(), principal, name, version, input, terms);
+    }
+
+    /** Starts an instance whose commits have only the consent of their own steps. */
     public Instance start(Principal principal, String name, @Nullable String version, JsonNode input) {
-        return start(runner.newId(), principal, name, version, input);
+        return start(principal, name, version, input, WriteTerms.NONE);
     }
 
     /**
@@ -48,12 +54,12 @@ public final class InstanceStarter {
      * @return the instance as it is now; empty if the key stands for another workflow, version or input
      */
     public Optional<Instance> startOnce(
-            String key, Principal principal, String name, @Nullable String version, JsonNode input) {
+            String key, Principal principal, String name, @Nullable String version, JsonNode input, WriteTerms terms) {
 
         String id = keyedId(principal, key);
         try {
             if (instances.find(id).isEmpty()) {
-                return Optional.of(start(id, principal, name, version, input));
+                return Optional.of(start(id, principal, name, version, input, terms));
             }
         } catch (FailureException e) {
             if (instances.find(id).isEmpty()) { // otherwise a concurrent request with the same key came first
@@ -83,10 +89,16 @@ public final class InstanceStarter {
                 .substring(0, KEYED_ID_CHARS);
     }
 
-    private Instance start(String id, Principal principal, String name, @Nullable String version, JsonNode input) {
+    private Instance start(
+            String id, Principal principal, String name, @Nullable String version, JsonNode input, WriteTerms terms) {
         Workflow workflow = access.startable(principal, name, version);
         parts.library().guards().forEach(guard -> guard.checkInput(principal, name, input));
-        return start(id, workflow, Cause.by(principal.actor()).startedBy(principal, false), input, null);
+        return start(
+                id,
+                workflow,
+                Cause.by(principal.actor()).startedBy(principal, false).on(terms),
+                input,
+                null);
     }
 
     /** Starts an instance that takes no step until somebody resumes it. */
@@ -100,11 +112,11 @@ public final class InstanceStarter {
     }
 
     /** Starts an instance that commits a principal's own change in their name. That needs no right to the workflow. */
-    public Instance startForAuthor(String key, Principal principal, String name, JsonNode input) {
+    public Instance startForAuthor(String key, Principal principal, String name, JsonNode input, WriteTerms terms) {
         return start(
                 keyedId(principal, key),
                 access.forAuthor(principal, name),
-                Cause.by(principal.actor()).startedBy(principal, true),
+                Cause.by(principal.actor()).startedBy(principal, true).on(terms),
                 input,
                 null);
     }

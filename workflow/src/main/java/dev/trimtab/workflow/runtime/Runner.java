@@ -58,6 +58,7 @@ final class Runner implements Controller, AutoCloseable {
     private final Instances instances;
     private final Rights rights;
     private final HttpCalls requests;
+    private final EarlierWorkflows earlier;
 
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final ScheduledThreadPoolExecutor clock = new ScheduledThreadPoolExecutor(
@@ -109,12 +110,17 @@ final class Runner implements Controller, AutoCloseable {
         this.definitions = definitions;
         this.instances = instances;
         this.rights = rights;
+        this.earlier = new EarlierWorkflows(parts.store(), definitions);
         this.requests = new HttpCalls(definitions, parts.logins());
 
         clock.setRemoveOnCancelPolicy(true);
         clock.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         this.watches = List.of(
                 parts.store().watch(this::lookSoon), parts.targets().feed().watch(this::lookSoon)::run);
+    }
+
+    EarlierWorkflows earlier() {
+        return earlier;
     }
 
     /** Grows each time that an instance may have changed, once the change can be read. */

@@ -2,6 +2,7 @@ package dev.trimtab.workflow.runtime;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.command.Consent;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.Path;
@@ -32,8 +33,15 @@ public final class Steering {
         this.runner = runner;
     }
 
-    /** Retries the step at which an instance has failed. */
-    public Instance retry(Principal principal, String id) {
+    /** Retries the step at which an instance has failed. The instance keeps the consent that the retry gives it. */
+    public Instance retry(Principal principal, String id, Consent consent) {
+        if (!consent.isNone()) {
+            access.requireSteering(principal, workflows.require(principal, id));
+            runner.pause(
+                    id,
+                    instance -> requireStatus(instance, State.Status.FAILED),
+                    instance -> instance.allowing(consent));
+        }
         return steer(principal, id, State.Status.FAILED, (engine, state, now) -> engine.retry(state, now));
     }
 

@@ -1,5 +1,6 @@
 package dev.trimtab.workflow.runtime;
 
+import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
@@ -99,6 +100,11 @@ public final class Workflows implements AutoCloseable {
             Library library) {
         var check = new DefinitionCheck(new Instances(store), models, targets, new Rights(authorizer), library);
         return DefinitionCheck.beside(plugins, models, check);
+    }
+
+    /** The check that every change of {@code system} has to pass, so that new workflows can be told from those of earlier releases. */
+    public AdmissionCheck check() {
+        return runner.earlier();
     }
 
     public InstanceStarter starter() {

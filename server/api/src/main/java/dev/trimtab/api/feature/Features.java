@@ -41,6 +41,7 @@ public final class Features implements FeaturePorts, AutoCloseable {
             var checks = new ArrayList<>(List.of(
                     missing,
                     platform.ownership().check(),
+                    platform.workflows().check(),
                     platform.changeRequests().proposals()));
             checks.addAll(gather(Feature::checks));
             var stops = new ArrayList<>(List.of(Workflow.DISABLED));

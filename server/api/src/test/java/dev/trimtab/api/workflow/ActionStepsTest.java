@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.trimtab.core.command.Consent;
 import dev.trimtab.core.port.action.ActionCall;
 import dev.trimtab.core.port.action.ActionHandler;
 import dev.trimtab.engine.failure.Failure;
@@ -114,7 +115,7 @@ final class ActionStepsTest {
                     .isEqualTo(504);
             assertThat(calls).hasSize(1);
             answer.complete(JsonNodeFactory.instance.objectNode());
-            second.steering().retry(Configured.ANN, id);
+            second.steering().retry(Configured.ANN, id, Consent.NONE);
             assertThat(end(second, id).data().path("times").asInt()).isEqualTo(3);
         }
     }

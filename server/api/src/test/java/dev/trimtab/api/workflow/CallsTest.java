@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.trimtab.core.command.Consent;
 import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.log.RecordChange;
 import dev.trimtab.core.runtime.controller.Supervisor;
@@ -199,7 +200,7 @@ final class CallsTest {
             assertThat(keys).hasSize(3);
             assertThat(workflows.require(Configured.ANN, ids.get(0)).state().status())
                     .isEqualTo(State.Status.RUNNING);
-            workflows.steering().retry(Configured.ANN, ids.get(1));
+            workflows.steering().retry(Configured.ANN, ids.get(1), Consent.NONE);
             await().until(() -> keys.size() == 4);
             assertThat(keys).containsOnly(ids.get(1) + "/1");
         }

@@ -2,6 +2,7 @@ package dev.trimtab.api.rest.workflow;
 
 import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.RequestAudit;
+import dev.trimtab.api.rest.http.WriteOptions;
 import dev.trimtab.contract.workflows.CancellationDto;
 import dev.trimtab.contract.workflows.ReasonDto;
 import dev.trimtab.contract.workflows.WorkflowDecisionDto;
@@ -34,7 +35,8 @@ public record WorkflowInstanceResource(Workflows workflows) {
     }
 
     public WorkflowInstanceDto retry(Call<?> call) {
-        return whole(workflows.steering().retry(call.principal(), call.param("id")));
+        return whole(
+                workflows.steering().retry(call.principal(), call.param("id"), WriteOptions.consent(call.query())));
     }
 
     public WorkflowInstanceDto resume(Call<?> call) {

@@ -8,6 +8,7 @@ import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Problem;
 import dev.trimtab.api.rest.http.ProblemException;
 import dev.trimtab.api.rest.http.RequestAudit;
+import dev.trimtab.api.rest.http.WriteOptions;
 import dev.trimtab.contract.workflows.CancelledInstancesDto;
 import dev.trimtab.contract.workflows.ReasonDto;
 import dev.trimtab.contract.workflows.WorkflowDto;
@@ -18,6 +19,7 @@ import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.workflow.runtime.Instance;
 import dev.trimtab.workflow.runtime.Workflow;
 import dev.trimtab.workflow.runtime.Workflows;
+import dev.trimtab.workflow.runtime.WriteTerms;
 import io.javalin.http.Context;
 import java.util.List;
 
@@ -57,11 +59,12 @@ public record WorkflowResource(Workflows workflows) {
                     .toJson();
         }
         String key = ctx.header("Idempotency-Key");
+        var terms = WriteTerms.of(WriteOptions.consent(call.query()));
         Instance instance = key == null || key.isEmpty()
-                ? workflows.starter().start(principal, name, version, input)
+                ? workflows.starter().start(principal, name, version, input, terms)
                 : workflows
                         .starter()
-                        .startOnce(key, principal, name, version, input)
+                        .startOnce(key, principal, name, version, input, terms)
                         .orElseThrow(WorkflowResource::keyReused);
         RequestAudit.note(ctx, "instance " + instance.id());
         ctx.status(201).header("Location", WorkflowsApi.GET_WORKFLOW_INSTANCE.url(instance.id()));

@@ -97,7 +97,7 @@ abstract class OnTargets implements Subject {
                     hold = NEWER;
                 } else if (isDue && deselected.contains(name)) {
                     hold = DESELECTED;
-                } else if (isDue && !isOneWave() && hasDrifted(name, target)) {
+                } else if (isDue && !isOneWave() && !poll.order().mayOverwrite() && hasDrifted(name, target)) {
                     hold = DRIFTED;
                 }
                 boolean mayRunChange = latest > 0 && (hasChange || !report.isConfirmed());

@@ -14,6 +14,8 @@ import com.google.common.collect.Streams;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.ProviderAccount;
 import dev.trimtab.core.authz.Source;
+import dev.trimtab.core.command.Consent;
+import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.feed.Targets;
@@ -68,14 +70,20 @@ record Order(
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<Rollout.Wave> waves,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Undo undo,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Watch watch) {
-    /** Who has asked for it, with the groups that they had then. */
+    /** Who has asked for it, with the groups that they had then. With {@code mayOverwrite}, members get the change in spite of their drift. */
     record Author(
             String subject,
             Set<String> groups,
             String method,
-            @Nullable ProviderAccount account) {
-        static Author of(Principal principal) {
-            return new Author(principal.subject(), principal.groups(), principal.method(), principal.providerAccount());
+            @Nullable ProviderAccount account,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean mayOverwrite) {
+        static Author of(Principal principal, Consent consent) {
+            return new Author(
+                    principal.subject(),
+                    principal.groups(),
+                    principal.method(),
+                    principal.providerAccount(),
+                    consent.allows(DestructiveEffect.Kind.OVERWRITE));
         }
 
         Principal principal() {
@@ -186,6 +194,10 @@ record Order(
                 fixed,
                 undo,
                 watch);
+    }
+
+    boolean mayOverwrite() {
+        return author != null && author.mayOverwrite();
     }
 
     Rollout.Kind kind() {

@@ -15,6 +15,8 @@ import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.Consent;
+import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.ListPosition;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.engine.failure.Failure;
@@ -51,7 +53,12 @@ record Orders(Kernel kernel, Subjects subjects) {
 
     /** @param operations of the request's body, with their selectors and wildcards */
     Order ofChange(
-            Principal author, JsonNode operations, TransactionWrites.Tried tried, String policy, String comment) {
+            Principal author,
+            JsonNode operations,
+            TransactionWrites.Tried tried,
+            String policy,
+            String comment,
+            Consent consent) {
         Set<String> members = new TreeSet<>();
         tried.result().targets().forEach((target, change) -> {
             if (!change.isOnlyRendered()) {
@@ -107,7 +114,14 @@ record Orders(Kernel kernel, Subjects subjects) {
                         "...")
                 + (operations.size() > 1 ? " (the first of " + operations.size() + " edits)" : "");
         requireCanGoOut(tried.result());
-        return order(title, author, comment, policy, places(members, tried.result()), all, null)
+        return order(
+                        title,
+                        Order.Author.of(author, consent),
+                        comment,
+                        policy,
+                        places(members, tried.result()),
+                        all,
+                        null)
                 .startingNow(kernel.targets());
     }
 
@@ -130,7 +144,7 @@ record Orders(Kernel kernel, Subjects subjects) {
         return words.isEmpty() ? "the configuration" : String.join(" of ", words);
     }
 
-    Order ofTemplate(Principal author, Order.Template template, String policy, String comment) {
+    Order ofTemplate(Principal author, Order.Template template, String policy, String comment, Consent consent) {
         TemplateVersions versions = subjects.templates();
         if (!kernel.authorizer().decide(author, Action.ADMIN, TargetId.SYSTEM).isEverything()) {
             throw new Failure.Denied("only administrators define services").asException();
@@ -154,7 +168,26 @@ record Orders(Kernel kernel, Subjects subjects) {
                     "policy " + policy
                             + " has confirm-within, which is only for changes: a template's wave would lock the server's own configuration");
         }
-        return order(template.service(), author, comment, policy, places(members, tried), List.of(), template);
+        requireConsentInWaves(author, consent, tried);
+        return order(
+                template.service(),
+                Order.Author.of(author, consent),
+                comment,
+                policy,
+                places(members, tried),
+                List.of(),
+                template);
+    }
+
+    /** Without consent to overwrite, waves leave a member with drift as it is. So only the other effects refuse a rollout. */
+    void requireConsentInWaves(Principal author, Consent consent, CommitResult tried) {
+        kernel.transactions()
+                .requireConsent(
+                        author,
+                        consent,
+                        tried.effects().stream()
+                                .filter(effect -> effect.kind() != DestructiveEffect.Kind.OVERWRITE)
+                                .toList());
     }
 
     private static Map<String, Order.Place> places(Set<String> members, CommitResult tried) {
@@ -167,7 +200,7 @@ record Orders(Kernel kernel, Subjects subjects) {
 
     private Order order(
             String title,
-            Principal author,
+            Order.Author author,
             String comment,
             String policy,
             Map<String, Order.Place> places,
@@ -179,7 +212,7 @@ record Orders(Kernel kernel, Subjects subjects) {
 
         return new Order(
                 title,
-                Order.Author.of(author),
+                author,
                 comment,
                 policy,
                 policy.isEmpty() ? null : policy(policy),

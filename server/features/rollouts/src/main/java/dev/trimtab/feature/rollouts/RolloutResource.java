@@ -10,6 +10,7 @@ import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Query;
 import dev.trimtab.api.rest.http.RequestAudit;
+import dev.trimtab.api.rest.http.WriteOptions;
 import dev.trimtab.api.rest.transaction.TransactionResource;
 import dev.trimtab.api.rest.transaction.TransactionWrites;
 import dev.trimtab.api.rest.transaction.VerifiedChanges;
@@ -31,8 +32,10 @@ import dev.trimtab.contract.rollouts.RolloutWaveDto;
 import dev.trimtab.contract.rollouts.RolloutsApi;
 import dev.trimtab.contract.rollouts.VerificationDto;
 import dev.trimtab.contract.workflows.ReasonDto;
+import dev.trimtab.core.command.Consent;
 import dev.trimtab.feature.rollouts.health.Inquiries.Occasion;
 import dev.trimtab.workflow.runtime.Instance;
+import dev.trimtab.workflow.runtime.WriteTerms;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,7 +66,7 @@ record RolloutResource(Rollouts rollouts, Orders orders, Undos undos, HealthChec
     public RolloutDto start(Call<NewRolloutDto> call) {
         NewRolloutDto body = call.body();
         var request = new Rollouts.Request(body.target(), body.deployment(), body.version(), body.downgradeOr(false));
-        return started(call, rollouts.start(call.principal(), request, key(call)));
+        return started(call, rollouts.start(call.principal(), request, key(call), consent(call)));
     }
 
     public RolloutDto startChange(Call<?> call) {
@@ -71,6 +74,7 @@ record RolloutResource(Rollouts rollouts, Orders orders, Undos undos, HealthChec
         return start(call, () -> {
                     TransactionWrites.Tried tried = TransactionWrites.tried(call, api.changes());
                     Order order = order(call, tried, false);
+                    orders.requireConsentInWaves(call.principal(), consent(call), tried.result());
                     warnings.addAll(checks.plan(call.principal(), order, tried, Occasion.BASELINE)
                             .warnings());
                     if (tried.needsImport()) {
@@ -135,6 +139,10 @@ record RolloutResource(Rollouts rollouts, Orders orders, Undos undos, HealthChec
                 return Optional.empty();
             }
             Order order = order(call, tried, true);
+            orders.kernel()
+                    .transactions()
+                    .requireConsent(
+                            call.principal(), consent(call), tried.result().effects());
             answer = withPlan(
                     call,
                     order,
@@ -166,7 +174,8 @@ record RolloutResource(Rollouts rollouts, Orders orders, Undos undos, HealthChec
                 Json.read(call.ctx().bodyAsBytes()).path("operations"),
                 tried,
                 call.query().text("policy", ""),
-                comment.isEmpty() ? tried.request().comment() : comment);
+                comment.isEmpty() ? tried.request().comment() : comment,
+                consent(call));
         return divided(call, checks.prepared(call.principal(), order, tried, isOneWave));
     }
 
@@ -181,7 +190,8 @@ record RolloutResource(Rollouts rollouts, Orders orders, Undos undos, HealthChec
                                 call.principal(),
                                 template,
                                 call.query().text("policy", ""),
-                                call.query().text("comment", ""))));
+                                call.query().text("comment", ""),
+                                consent(call))));
     }
 
     private RolloutDto start(Call<?> call, Supplier<Order> ordering) {
@@ -194,7 +204,20 @@ record RolloutResource(Rollouts rollouts, Orders orders, Undos undos, HealthChec
                                 + call.ctx().body(),
                         StandardCharsets.UTF_8)
                 .toString();
-        return started(call, rollouts.start(call.principal(), key(call), request, ordering));
+        return started(
+                call,
+                rollouts.start(
+                        call.principal(),
+                        key(call),
+                        request,
+                        ordering,
+                        new WriteTerms(consent(call).words(), call.query().truth("no-overwrite", false))));
+    }
+
+    /** The waves are committed in the caller's name, so their standing consent counts too. */
+    private Consent consent(Call<?> call) {
+        return WriteOptions.consent(call.query())
+                .and(orders.kernel().transactions().standingConsent(call.principal()));
     }
 
     private static @Nullable String key(Call<?> call) {
@@ -222,7 +245,7 @@ record RolloutResource(Rollouts rollouts, Orders orders, Undos undos, HealthChec
     }
 
     public RolloutDto resume(Call<?> call) {
-        return whole(call, rollouts.resume(call.principal(), call.param("id")));
+        return whole(call, rollouts.resume(call.principal(), call.param("id"), consent(call)));
     }
 
     public RolloutDto abort(Call<RolloutAbortDto> call) {
@@ -233,7 +256,12 @@ record RolloutResource(Rollouts rollouts, Orders orders, Undos undos, HealthChec
     public RolloutDto undo(Call<?> call) {
         return started(
                 call,
-                undos.start(call.principal(), call.param("id"), call.query().text("comment", ""), key(call)));
+                undos.start(
+                        call.principal(),
+                        call.param("id"),
+                        call.query().text("comment", ""),
+                        key(call),
+                        consent(call)));
     }
 
     public RolloutUndoPreviewDto previewUndo(Call<?> call) {

@@ -10,6 +10,7 @@ import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.Consent;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.read.VisibleTarget;
@@ -21,6 +22,7 @@ import dev.trimtab.workflow.runtime.Configurations;
 import dev.trimtab.workflow.runtime.Instance;
 import dev.trimtab.workflow.runtime.InstanceStarter;
 import dev.trimtab.workflow.runtime.Workflows;
+import dev.trimtab.workflow.runtime.WriteTerms;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -65,12 +67,13 @@ public final class Rollouts {
      * @return empty if the key stands for another request
      * @throws FailureException if the model would refuse the version on a cluster, or another rollout is under way
      */
-    public Optional<Progress> start(Principal principal, Request request, @Nullable String key) {
-        return start(principal, request, key, Map.of());
+    public Optional<Progress> start(Principal principal, Request request, @Nullable String key, Consent consent) {
+        return start(principal, request, key, consent, Map.of());
     }
 
     /** Starts a rollout with more members in the instance's input. */
-    Optional<Progress> start(Principal principal, Request request, @Nullable String key, Map<String, Object> more) {
+    Optional<Progress> start(
+            Principal principal, Request request, @Nullable String key, Consent consent, Map<String, Object> more) {
         workflows.starter().requireStartable(principal, WORKFLOW);
         if (!hasStarted(principal, key)) {
             List<Progress> open = list(principal, request.target(), request.deployment()).stream()
@@ -85,7 +88,8 @@ public final class Rollouts {
                             .asException();
                 }
             }
-            var _ = validate(principal, request);
+            transactions.requireConsent(
+                    principal, consent, validate(principal, request).effects());
             open.forEach(earlier -> workflows
                     .steering()
                     .cancel(
@@ -97,8 +101,9 @@ public final class Rollouts {
         JsonNode input =
                 Rollout.JSON.<ObjectNode>valueToTree(request).setAll(Rollout.JSON.<ObjectNode>valueToTree(more));
         return (key == null
-                        ? Optional.of(workflows.starter().start(principal, WORKFLOW, null, input))
-                        : workflows.starter().startOnce(key, principal, WORKFLOW, null, input))
+                        ? Optional.of(
+                                workflows.starter().start(principal, WORKFLOW, null, input, WriteTerms.of(consent)))
+                        : workflows.starter().startOnce(key, principal, WORKFLOW, null, input, WriteTerms.of(consent)))
                 .map(Progress::new);
     }
 
@@ -110,7 +115,8 @@ public final class Rollouts {
      * @param ordering tries the request out
      * @return empty if the key stands for another request
      */
-    Optional<Progress> start(Principal principal, @Nullable String given, String request, Supplier<Order> ordering) {
+    Optional<Progress> start(
+            Principal principal, @Nullable String given, String request, Supplier<Order> ordering, WriteTerms terms) {
         InstanceStarter starter = workflows.starter();
 
         String key = given == null ? UUID.randomUUID().toString() : given;
@@ -136,7 +142,7 @@ public final class Rollouts {
                 if (!starter.hasStarted(principal, key)) {
                     requireNoOverlap(order);
                     subjects.orders.put(id, order, false);
-                    starter.startForAuthor(key, principal, order.undo() == null ? OF_CHANGES : OF_UNDOS, input);
+                    starter.startForAuthor(key, principal, order.undo() == null ? OF_CHANGES : OF_UNDOS, input, terms);
                     subjects.supersessions.watch(id, order);
                 }
             }
@@ -272,11 +278,11 @@ public final class Rollouts {
     }
 
     /** Ends a pause, or does the step again at which the rollout has failed. */
-    public Progress resume(Principal principal, String id) {
+    public Progress resume(Principal principal, String id, Consent consent) {
         boolean hasFailed = require(principal, id).status() == Progress.Status.FAILED;
         return new Progress(
                 hasFailed
-                        ? workflows.steering().retry(principal, id)
+                        ? workflows.steering().retry(principal, id, consent)
                         : workflows.steering().resume(principal, id));
     }
 

@@ -9,6 +9,7 @@ import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.Consent;
 import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.RollbackCommand;
@@ -20,6 +21,7 @@ import dev.trimtab.model.TargetId;
 import dev.trimtab.workflow.runtime.Instance;
 import dev.trimtab.workflow.runtime.InstanceStarter;
 import dev.trimtab.workflow.runtime.Workflows;
+import dev.trimtab.workflow.runtime.WriteTerms;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -65,7 +67,7 @@ record Undos(Kernel kernel, Workflows workflows, Rollouts rollouts, Subjects sub
     }
 
     /** Returns empty if the idempotency key stands for another request. */
-    Optional<Progress> start(Principal principal, String id, String comment, @Nullable String key) {
+    Optional<Progress> start(Principal principal, String id, String comment, @Nullable String key, Consent consent) {
         if (key != null && workflows.starter().hasStarted(principal, key)) {
             return Optional.of(new Progress(workflows.require(principal, InstanceStarter.keyedId(principal, key))))
                     .filter(earlier -> earlier.undoes().equals(id));
@@ -73,17 +75,23 @@ record Undos(Kernel kernel, Workflows workflows, Rollouts rollouts, Subjects sub
         Progress progress = undoable(principal, id);
         if (progress.isOfBundle()) {
             Resumption back = earlierVersion(principal, progress);
-            return rollouts.start(principal, back.request(), key, Map.of("resume", back, "undoes", id));
+            return rollouts.start(principal, back.request(), key, consent, Map.of("resume", back, "undoes", id));
         }
+        // A refused undo does not end the catching up.
+        kernel.transactions()
+                .requireConsent(
+                        principal,
+                        consent,
+                        tryOut(principal, progress, comment).result().effects());
         if (progress.instance().ended() == null) {
-            var _ = tryOut(principal, progress, comment); // a refused undo does not end the catching up
             rollouts.abort(principal, id, false, "an undo takes over");
         }
         return rollouts.start(
                 principal,
                 key,
                 id,
-                () -> tryOut(principal, undoable(principal, id), comment).order());
+                () -> tryOut(principal, undoable(principal, id), comment).order(),
+                WriteTerms.of(consent));
     }
 
     private Progress undoable(Principal principal, String id) {
@@ -167,7 +175,7 @@ record Undos(Kernel kernel, Workflows workflows, Rollouts rollouts, Subjects sub
         return new Tried(
                 new Order(
                         title,
-                        Order.Author.of(principal),
+                        Order.Author.of(principal, Consent.NONE),
                         why,
                         original.policyName(),
                         original.policy(),

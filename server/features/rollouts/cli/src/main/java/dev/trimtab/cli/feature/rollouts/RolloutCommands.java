@@ -3,6 +3,7 @@ package dev.trimtab.cli.feature.rollouts;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.cli.client.Call;
 import dev.trimtab.cli.common.ChangeOutput;
+import dev.trimtab.cli.common.ConsentOption;
 import dev.trimtab.cli.common.ExitCode;
 import dev.trimtab.cli.common.OutputOptions;
 import dev.trimtab.cli.common.PlannedChange;
@@ -155,7 +156,8 @@ public final class RolloutCommands implements FeatureCommands, RolloutOption.Sta
         pause.sends(id -> Call.of(RolloutsApi.PAUSE_ROLLOUT, id).body(new ReasonDto(whyPaused.get())));
 
         var resume = new Action(rollouts.verb("resume", "Resumes a paused or failed rollout."));
-        resume.sends(id -> Call.of(RolloutsApi.RESUME_ROLLOUT, id));
+        var consent = resume.verb.options(new ConsentOption());
+        resume.sends(id -> consent.addTo(Call.of(RolloutsApi.RESUME_ROLLOUT, id)));
 
         var abort = new Action(rollouts.verb(
                 "abort", "Aborts a rollout, and undoes its changes. One that is catching up only stops waiting."));
@@ -172,30 +174,31 @@ public final class RolloutCommands implements FeatureCommands, RolloutOption.Sta
         var id = idOf(undo);
         var comment = undo.option("--comment TEXT", "the reason for the undo, kept in the history");
         var dryRun = undo.flag("--dry-run", "prints the waves and the difference; nothing is changed");
-        var yes = undo.flag("-y, --yes", "does not ask for confirmation");
+        var yes = undo.flag(
+                "-y, --yes",
+                "does not ask for confirmation, and allows the destructive effects that the preview lists");
+        var consent = undo.options(new ConsentOption());
         var detach = undo.flag("--detach", "returns at once; the undo runs in the server either way");
         OutputOptions output = undo.output();
         undo.runs(api -> {
-            if (!output.forPeople() && !yes.get() && !dryRun.get()) {
-                throw new WrongInputException(
-                        "with -o json or -o yaml, the command cannot ask for confirmation: give --yes or --dry-run");
-            }
             String found = id.apply(api);
+            JsonNode json = Call.of(RolloutsApi.PREVIEW_ROLLOUT_UNDO, found)
+                    .longerBy(PlannedChange.MANY_TARGETS)
+                    .json(api);
+            var plan = RolloutUndoPreviewDto.of(json);
+            ChangeOutput.warn(undo.terminal(), json.path("change"));
+            List<String> lines = RolloutText.waves(plan.waves())
+                    .addAll(undo.printer().wouldChange(plan.change()))
+                    .toList();
             if (dryRun.get() || output.forPeople()) {
-                JsonNode json = Call.of(RolloutsApi.PREVIEW_ROLLOUT_UNDO, found)
-                        .longerBy(PlannedChange.MANY_TARGETS)
-                        .json(api);
-                var plan = RolloutUndoPreviewDto.of(json);
-                ChangeOutput.warn(undo.terminal(), json.path("change"));
-                output.print(
-                        json,
-                        () -> RolloutText.waves(plan.waves())
-                                .addAll(undo.printer().wouldChange(plan.change()))
-                                .toList());
-                if (dryRun.get()) {
-                    return ChangeOutput.exitCodeOfPlan(json.path("change"));
-                }
+                output.print(json, () -> lines);
+            } else if (!yes.get()) {
+                lines.forEach(undo.terminal().err()::println);
             }
+            if (dryRun.get()) {
+                return ChangeOutput.exitCodeOfPlan(json.path("change"));
+            }
+            consent.agreeTo(plan.change().effectsOrEmpty());
             if (!yes.get() && !undo.terminal().agrees("Undo this rollout?")) {
                 undo.terminal().err().println("trimtab: nothing was changed");
                 return ExitCode.REFUSED;
@@ -204,7 +207,7 @@ public final class RolloutCommands implements FeatureCommands, RolloutOption.Sta
                     .filter("comment", comment.get())
                     .header("Idempotency-Key", UUID.randomUUID().toString())
                     .longerBy(PlannedChange.MANY_TARGETS);
-            return print(api, call, output, !detach.get());
+            return print(api, consent.addTo(call), output, !detach.get());
         });
     }
 
@@ -221,6 +224,7 @@ public final class RolloutCommands implements FeatureCommands, RolloutOption.Sta
         var target = start.target();
         var deployment = start.argument("DEPLOYMENT", "name of the deployment");
         var version = start.argument("VERSION", "a version of its bundle");
+        var consent = start.options(new ConsentOption());
         var downgrade = start.flag("--downgrade", "allows a version that is lower than the present one");
         var detach = start.flag("--detach", "returns at once; the rollout runs in the server either way");
         OutputOptions output = start.output();
@@ -229,7 +233,7 @@ public final class RolloutCommands implements FeatureCommands, RolloutOption.Sta
             var call = Call.of(RolloutsApi.START_ROLLOUT)
                     .body(body)
                     .header("Idempotency-Key", UUID.randomUUID().toString());
-            return print(api, call, output, !detach.get());
+            return print(api, consent.addTo(call), output, !detach.get());
         });
     }
 
