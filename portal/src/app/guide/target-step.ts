@@ -3,6 +3,7 @@ import { form, FormField, FormRoot, pattern, required } from '@angular/forms/sig
 import { ModelId } from '../api/schemas';
 import { SYSTEM, TARGET_NAME, TARGETS, Targets } from '../api/targets';
 import { Basket } from '../api/basket';
+import { adapterConnection, SHARING } from '../model/ideas';
 import { inSentence } from '../model/names';
 import { entryOf, formatPath } from '../model/path';
 import { AdapterChoice } from '../model/schema';
@@ -35,6 +36,13 @@ import { ProblemNote } from '../ui/problem-note';
                 {{ option.title }}
               </label>
             }
+          </fieldset>
+        }
+        @if (chosen()) {
+          <fieldset>
+            <legend>{{ sharing.question }}</legend>
+            <label><input type="radio" name="shared" [checked]="!isShared()" (change)="isShared.set(false)" />{{ sharing.no }}</label>
+            <label><input type="radio" name="shared" [checked]="isShared()" (change)="isShared.set(true)" />{{ sharing.yes }}</label>
           </fieldset>
         }
       </div>
@@ -96,6 +104,8 @@ export class TargetStep {
   /** A text, so that the same hints, when they are read again, leave the choice alone. */
   private readonly first = computed(() => this.choice()?.option[0].adapter ?? this.adapter());
   protected readonly chosen = linkedSignal(this.first);
+  protected readonly sharing = SHARING;
+  protected readonly isShared = signal(false);
   protected readonly one = computed(() => inSentence(this.kind()));
   protected readonly attempt = new Attempt();
   /** The field has the focus from the start: leaving it empty is no mistake yet. */
@@ -115,7 +125,7 @@ export class TargetStep {
 
   private async add(name: string): Promise<void> {
     const [{ model, version }, adapter] = [this.model(), this.chosen()];
-    const value = { model, version, ...(adapter ? { connection: { adapter, drift: 'report' } } : {}) };
+    const value = { model, version, ...(adapter ? { connection: adapterConnection(adapter, this.isShared()) } : {}) };
     await this.attempt.run(async () => {
       await this.targets.requireFree(name);
       await this.basket.add([{ operation: 'create', target: SYSTEM, path: formatPath(entryOf(TARGETS, ['name'], { name })), value }]);

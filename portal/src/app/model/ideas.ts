@@ -15,6 +15,18 @@ export const POLICIES: Record<string, string> = {
   correct: 'Send changes, and correct drift',
 };
 
+/** The question of each form that sets up an adapter. */
+export const SHARING = {
+  question: 'Do people also edit the systems that it configures?',
+  no: 'No, only Trimtab does',
+  yes: 'Yes, so report their edits and do not overwrite them',
+} as const;
+
+/** The connection of an adapter. Unless people share its system, the server chooses the drift policy. */
+export function adapterConnection(adapter: string, isShared: boolean): object {
+  return { adapter, ...(isShared ? { drift: 'report' } : {}) };
+}
+
 export const OBSERVING = 'Only observe it, and never write to it';
 
 /** The settings of a backend that belong to an idea, in the order of the form. */

@@ -127,8 +127,10 @@ export class BackendPage {
   protected readonly isObserved = computed(() => !!this.shown()?.state?.['observe-only']);
   protected readonly hasEvents = computed(() => this.shown()?.state?.['drift-detection'] === 'events');
   protected readonly isHeld = computed(() => this.shown()?.state?.sync === 'held');
-  protected readonly consequence = computed(() => CONSEQUENCES[this.isHeld() ? 'report' : this.isObserved() ? 'adopt' : (this.connection().drift ?? 'correct')]);
-  protected readonly may = computed(() => (this.isObserved() ? OBSERVING : POLICIES[this.connection().drift ?? 'correct']));
+  /** Empty until the server has said which one is in effect. */
+  private readonly policy = computed(() => this.connection().drift ?? this.shown()?.state?.['drift-policy'] ?? '');
+  protected readonly consequence = computed(() => CONSEQUENCES[this.isHeld() ? 'report' : this.isObserved() ? 'adopt' : this.policy()]);
+  protected readonly may = computed(() => (this.isObserved() ? OBSERVING : POLICIES[this.policy()]));
   protected readonly ours = computed(() => {
     const { adapter, exclusive, 'strict-path': paths } = this.connection();
     if (adapter) return 'The objects that the configuration describes';

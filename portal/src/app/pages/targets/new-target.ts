@@ -1,5 +1,5 @@
 import { Component, computed, effect, inject, input, resource, signal } from '@angular/core';
-import { form, FormField, FormRoot, pattern, required, validate } from '@angular/forms/signals';
+import { form, FormField, FormRoot, pattern, required } from '@angular/forms/signals';
 import { Router, RouterLink } from '@angular/router';
 import { Operation } from '../../api/change-sets';
 import { Configurations } from '../../api/configurations';
@@ -10,7 +10,7 @@ import { Session } from '../../api/session';
 import { Trials } from '../../api/trials';
 import { ConnectionTest } from '../../form/connection-test';
 import { Hinted } from '../../form/hinted';
-import { IDEAS, OBSERVING, POLICIES } from '../../model/ideas';
+import { adapterConnection, IDEAS, OBSERVING, POLICIES, SHARING } from '../../model/ideas';
 import { formatPath } from '../../model/path';
 import { AddElsewhere } from '../../ui/add-elsewhere';
 import { Attempt } from '../../ui/attempt';
@@ -32,7 +32,9 @@ interface Answers {
   port: string;
   tls: boolean;
   credentials: string;
-  /** A drift policy, or `observe`. */
+  /** Whether people also edit the adapter's systems. */
+  shared: 'no' | 'yes';
+  /** For a device: a drift policy, `observe`, or empty for the server's choice. */
   may: string;
   ours: 'values' | 'whole';
 }
@@ -68,9 +70,10 @@ export class NewTarget {
   protected readonly adapters = resource({ loader: ({ abortSignal }) => this.targets.adapters(abortSignal) });
   /** The target that this one is a copy of. */
   readonly from = input('');
-  private readonly value = signal<Answers>({ name: '', model: '', description: '', adapter: '', hosts: '', address: '', port: '9339', tls: true, credentials: '', may: 'report', ours: 'values' });
+  private readonly value = signal<Answers>({ name: '', model: '', description: '', adapter: '', hosts: '', address: '', port: '9339', tls: true, credentials: '', shared: 'no', may: '', ours: 'values' });
   protected readonly isObserved = computed(() => this.value().may === 'observe');
   protected readonly ideas = IDEAS;
+  protected readonly sharing = SHARING;
   protected readonly observing = OBSERVING;
   protected readonly policies = Object.entries(POLICIES);
   protected readonly about = computed(() => JSON.stringify(this.value()));
@@ -81,9 +84,6 @@ export class NewTarget {
       pattern(path.name, TARGET_NAME.pattern, { message: TARGET_NAME.rule });
       required(path.model, { message: 'Choose what kind of thing it is.' });
       pattern(path.port, /^[1-9]\d{0,4}$/, { message: 'A port is a number from 1 to 65535.' });
-      validate(path.may, ({ value, valueOf }) =>
-        value() === 'observe' && valueOf(path.adapter) ? { kind: 'adapter', message: 'An adapter always writes. Only a device can be observed.' } : undefined,
-      );
     },
     { submission: { action: field => this.add(field().value()) } },
   );
@@ -130,12 +130,12 @@ export class NewTarget {
   }
 }
 
-function creating({ name, model, description, adapter, hosts, address, port, tls, credentials, may, ours }: Answers): Operation {
+function creating({ name, model, description, adapter, hosts, address, port, tls, credentials, shared, may, ours }: Answers): Operation {
   const [kind, version] = model.split(' ');
   const path = formatPath([...['system', 'targets'].map(step => ({ name: step, keys: {} })), { name: 'target', keys: { name } }]);
-  const policy = may === 'observe' ? { drift: 'report', 'observe-only': true } : { drift: may, exclusive: ours === 'whole' };
+  const policy = may === 'observe' ? { 'observe-only': true } : { ...(may ? { drift: may } : {}), exclusive: ours === 'whole' };
   const connection = { address, port: Number(port), tls, ...policy, ...(tls && credentials ? { credentials } : {}) };
   const host = hosts.split(/[\s,]+/).filter(Boolean);
-  const backend = adapter ? { connection: { adapter, drift: may }, ...(host.length ? { 'adapter-access': { host } } : {}) } : address ? { connection } : {};
+  const backend = adapter ? { connection: adapterConnection(adapter, shared === 'yes'), ...(host.length ? { 'adapter-access': { host } } : {}) } : address ? { connection } : {};
   return { operation: 'create', target: SYSTEM, path, value: { model: kind, version, ...(description ? { description } : {}), ...backend } };
 }

@@ -815,6 +815,7 @@ components:
             additions: {type: integer, description: Nodes that others have added and that are not drift.}
             authors: {type: string, description: 'Whom a device names as the authors of the differences, or that it names nobody.'}
             awaits-policy: {type: boolean, description: True while the policy `correct` or `adopt` has not had its turn at the differences.}
+        drift-policy: {type: string, enum: [correct, report, adopt], description: 'The drift policy in effect: the setting `drift`, or else the server''s choice for this kind of backend.'}
         drift-detection: {type: string, enum: [events, timer], description: 'Whether a connected device''s events start a comparison, or only the timer does.'}
         no-events: {type: string, description: Why only the timer finds the device's drift.}
         partly-in-effect:

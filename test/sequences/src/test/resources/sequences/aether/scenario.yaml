@@ -1,8 +1,8 @@
 # A service makes SIM cards in Aether. Another rule copies the key of a card that people have made to a router.
 devices: {acme: aether, router: dev}
 setup: |
-  set system /system/targets/target[name=acme] {model: aether, version: 2.1.0, connection: {address: core, port: 9339, tls: false}}
-  set system /system/targets/target[name=router] {model: dev, version: 1.0.0, connection: {address: router, port: 9339, tls: false}}
+  set system /system/targets/target[name=acme] {model: aether, version: 2.1.0, connection: {address: core, port: 9339, tls: false, drift: correct}}
+  set system /system/targets/target[name=router] {model: dev, version: 1.0.0, connection: {address: router, port: 9339, tls: false, drift: correct}}
   set system /system/targets/target[name=shop] {model: item, version: 1.0.0}
   set acme /site[site-id=lab] {}
   service item card

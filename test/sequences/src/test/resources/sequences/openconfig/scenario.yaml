@@ -1,7 +1,7 @@
 # A VRF with route targets, a VLAN on a trunk, NTP servers and an ACL, on OpenConfig's models.
 devices: {pe: oc}
 setup: |
-  set system /system/targets/target[name=pe] {model: oc, version: 1.0.0, connection: {address: pe, port: 9339, tls: false}}
+  set system /system/targets/target[name=pe] {model: oc, version: 1.0.0, connection: {address: pe, port: 9339, tls: false, drift: correct}}
   set system /system/targets/target[name=acme] {model: item, version: 1.0.0}
   set pe /interfaces/interface[name=up] {config: {name: up, type: ethernetCsmacd}, ethernet: {switched-vlan: {config: {interface-mode: TRUNK}}}}
   service item vpn

@@ -1,7 +1,7 @@
 # Two enterprises share a router whose model has every shape.
 devices: {router: dev}
 setup: |
-  set system /system/targets/target[name=router] {model: dev, version: 1.0.0, connection: {address: router, port: 9339, tls: false}}
+  set system /system/targets/target[name=router] {model: dev, version: 1.0.0, connection: {address: router, port: 9339, tls: false, drift: correct}}
   set system /system/targets/target[name=acme] {model: item, version: 1.0.0}
   set system /system/targets/target[name=globex] {model: item, version: 1.0.0}
   service item full

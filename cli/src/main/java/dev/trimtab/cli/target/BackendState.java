@@ -51,6 +51,7 @@ final class BackendState {
                 "drift",
                 differences == 0 ? "" : "differences: " + differences + "; see 'drift " + target.name() + "'");
         fact(facts, "changed by", answer.at("/state/drift/authors").asText());
+        fact(facts, "drift policy", answer.at("/state/drift-policy").asText());
         fact(facts, "drift is found", detection(state));
         int additions = answer.at("/state/drift/additions").asInt();
         fact(facts, "added by others", additions == 0 ? "" : additions + "; see 'drift " + target.name() + "'");

@@ -16,8 +16,6 @@ import java.util.regex.Pattern;
 final class NewTargetOptions extends Arguments {
     private static final Pattern WITH_PORT = Pattern.compile("([^:]+|\\[.+]):\\d+");
 
-    private final Terminal terminal;
-
     private final Supplier<String> address = option("--address HOST[:PORT]", "the device's address, for a new target");
     private final Supplier<Optional<Integer>> port =
             optionOf("--port PORT", "its port; 9339 when left out, or 830 with --netconf", Integer.class);
@@ -49,7 +47,6 @@ final class NewTargetOptions extends Arguments {
     final DeviceModelOptions yang;
 
     NewTargetOptions(Terminal terminal) {
-        this.terminal = terminal;
         yang = options(new DeviceModelOptions(terminal));
     }
 
@@ -145,9 +142,6 @@ final class NewTargetOptions extends Arguments {
             connection.put("credentials", credentials.get());
         }
         settings.get().forEach(setting -> put(setting, connection));
-        if ((terminal.isInteractive() || model.get().isEmpty()) && !connection.has("drift")) {
-            connection.put("drift", "report");
-        }
         return connection;
     }
 

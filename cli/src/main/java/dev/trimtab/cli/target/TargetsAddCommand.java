@@ -67,7 +67,6 @@ final class TargetsAddCommand {
             }
             var call = Call.of(FleetApi.ADD_TARGETS)
                     .filter("defaults", pairs(defaults))
-                    .filter("fallbacks", add.terminal().isInteractive() ? "drift=report" : "")
                     .filter("columns", pairs(columns.get()))
                     .query("sheet", sheet.get().orElse(null))
                     .query("map-names", mapsNames.get())

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
 
@@ -125,6 +126,27 @@ class DriftWatchTest {
         await().until(() -> southbound.drift(LEAF).getFirst().drift().isPresent()
                 && !southbound.drift(LEAF).getFirst().drift().equals(before));
         return southbound.drift(LEAF).getFirst().drift().orElseThrow().edits();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock = """
+            "address":"127.0.0.1"                                   | report
+            "address":"127.0.0.1","exclusive":true                  | correct
+            "adapter":"any"                                         | correct
+            "address":"127.0.0.1","drift":"correct"                 | correct
+            "address":"127.0.0.1","exclusive":true,"drift":"report" | report
+            """)
+    void theServerChoosesThePolicyByTheKindOfBackend(String connection, String policy) {
+        String entry = "/system/targets/target[name=leaf]";
+
+        server.commit(TestServer.update(TargetId.SYSTEM, entry, """
+                {"model":"net","version":"1.0.0","connection":{%s}}""".formatted(connection)));
+
+        await().ignoreExceptions()
+                .untilAsserted(() -> assertThat(server.json(TargetId.SYSTEM, entry + "/state", Content.STATE))
+                        .contains("\"drift-policy\":\"" + policy + '"'));
     }
 
     @Test

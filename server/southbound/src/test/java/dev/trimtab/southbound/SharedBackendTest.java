@@ -106,7 +106,7 @@ class SharedBackendTest {
 
     private void addTheSwitch() {
         server.commit(TestServer.update(TargetId.SYSTEM, "/system/targets/target[name=switch]", """
-                {"model":"net","version":"1.0.0","connection":{"address":"127.0.0.1"}}"""));
+                {"model":"net","version":"1.0.0","connection":{"address":"127.0.0.1","drift":"correct"}}"""));
         await().until(() -> !backends.isEmpty());
     }
 

@@ -707,7 +707,7 @@ class DeviceProfilesTest {
             ok(
                     "PATCH",
                     entry,
-                    "{'connection':{'address':'127.0.0.1','port':%d,'tls':false,'drift-interval':604800,%s}}"
+                    "{'connection':{'address':'127.0.0.1','port':%d,'tls':false,'drift':'correct','drift-interval':604800,%s}}"
                             .formatted(device.port(), profile(Vendor.EOS)));
             awaitWords(entry, "in-sync");
             long toFill = device.wholeReads("ports");

@@ -98,7 +98,7 @@ class GnoiTest {
                 "POST",
                 "/api/v1/targets",
                 "{'name':'%s','model':'box','version':'1.0.0','connection':{'address':'127.0.0.1','port':%d,'tls':false,'profile':'eos'%s}}"
-                        .formatted(name, port, settings));
+                        .formatted(name, port, RouterTarget.correcting(settings)));
         target = name;
         awaitSync("in-sync");
         return name;

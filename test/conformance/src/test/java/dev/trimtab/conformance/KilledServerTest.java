@@ -102,7 +102,7 @@ class KilledServerTest {
     private static void prepare(Clients clients, int adapterPort, String coreEndpoint) {
         put(clients, "system", "/system/targets/target[name=acme]", """
                 {"model":"aether","version":"2.1.0",
-                 "connection":{"address":"127.0.0.1","port":%d,"tls":false}}""".formatted(adapterPort));
+                 "connection":{"address":"127.0.0.1","port":%d,"tls":false,"drift":"correct"}}""".formatted(adapterPort));
         var groups = new ArrayList<String>();
         var members = new ArrayList<String>();
         for (int i = 0; i < CLIENTS; i++) {

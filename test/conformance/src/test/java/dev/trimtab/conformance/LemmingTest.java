@@ -51,7 +51,7 @@ class LemmingTest {
         send("PUT", "/api/v1/models/openconfig/1.0.0", model(folder.resolve("models/yang")));
         send("POST", "/api/v1/targets", """
                 {"name": "leaf", "model": "openconfig", "version": "1.0.0",
-                 "connection": {"address": "127.0.0.1", "port": %d, "tls": false}}""".formatted(device.port()));
+                 "connection": {"address": "127.0.0.1", "port": %d, "tls": false, "drift": "correct"}}""".formatted(device.port()));
     }
 
     static String model(Path folder) throws IOException {

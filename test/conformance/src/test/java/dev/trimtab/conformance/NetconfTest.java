@@ -484,7 +484,7 @@ class NetconfTest {
                 "/api/v1/targets",
                 json(
                         "{'name':'%s','model':'radio','version':'1.0.0','connection':{'protocol':'netconf','address':'127.0.0.1','port':%d,'credentials':'%s'%s}}"
-                                .formatted(name, relay.port(), name, settings)));
+                                .formatted(name, relay.port(), name, RouterTarget.correcting(settings))));
     }
 
     /** Gives the URL of the commit, once the device has it. */

@@ -137,7 +137,7 @@ class NetworkServicesTest {
         write(
                 "system",
                 "/system/targets/target[name=" + name + "]",
-                "{'model':'%s','version':'1.0.0','label':[{'name':'site','value':'berlin'}],'connection':{'address':'127.0.0.1','drift-events':'off',%s}}"
+                "{'model':'%s','version':'1.0.0','label':[{'name':'site','value':'berlin'}],'connection':{'address':'127.0.0.1','drift':'correct','drift-events':'off',%s}}"
                         .formatted(model, connection));
     }
 

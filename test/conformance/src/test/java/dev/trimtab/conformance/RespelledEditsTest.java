@@ -105,7 +105,7 @@ class RespelledEditsTest {
 
     private void connect(String connection) {
         send("POST", "/api/v1/targets", json("""
-                {'name': '%s', 'model': 'router', 'version': '1.0.0', 'connection': {'address': '127.0.0.1', 'drift-events': 'off', %s}}""".formatted(target, connection)));
+                {'name': '%s', 'model': 'router', 'version': '1.0.0', 'connection': {'address': '127.0.0.1', 'drift': 'correct', 'drift-events': 'off', %s}}""".formatted(target, connection)));
         awaitSync("in-sync");
     }
 

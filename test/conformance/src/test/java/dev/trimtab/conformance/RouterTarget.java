@@ -47,8 +47,13 @@ record RouterTarget(Clients clients, String name) implements AutoCloseable {
                 "POST",
                 "/api/v1/targets",
                 "{'name':'%s','model':'router','version':'%s','connection':{'protocol':'netconf','address':'127.0.0.1','port':%d,'credentials':'%s'%s}}"
-                        .formatted(target.name, version, port, target.name, settings));
+                        .formatted(target.name, version, port, target.name, correcting(settings)));
         return target;
+    }
+
+    /** Adds the drift policy {@code correct} to settings that name none. */
+    static String correcting(String settings) {
+        return settings.contains("'drift':") ? settings : settings + ",'drift':'correct'";
     }
 
     String url(String path) {

@@ -60,7 +60,7 @@ class SharedDeviceTest {
                  "trimtab-device:interfaces":{"interface":[{"name":"mgmt0","description":"way in"}]}}""");
         put("system", "/system/targets/target[name=" + target + "]", """
                 {"model":"device","version":"1.0.0",
-                 "connection":{"address":"127.0.0.1","port":%d,"tls":false,"request-timeout":1}}""".formatted(device.port()));
+                 "connection":{"address":"127.0.0.1","port":%d,"tls":false,"drift":"correct","request-timeout":1}}""".formatted(device.port()));
         put(target, "/system/hostname", "\"leaf\"");
         put(target, UPLINK, "{\"mtu\":9000}");
         deviceHas("\"hostname\":\"leaf\"", "uplink");

@@ -57,7 +57,7 @@ class SmallEditsTest {
              "trimtab-switching:acl": {"rule": [{"name": "ssh", "action": "permit"}, {"name": "deny-all", "action": "deny"}]},
              "trimtab-switching:users": {"user": [{"name": "noc", "role": "admin"}, {"name": "guest", "role": "reader"}]}}""");
         send("POST", "/api/v1/targets", """
-            {"name": "%s", "model": "switch", "version": "1.0.0", "connection": {"address": "127.0.0.1", "port": %d, "tls": false, "drift-events": "off"}}""".formatted(target, device.port()));
+            {"name": "%s", "model": "switch", "version": "1.0.0", "connection": {"address": "127.0.0.1", "port": %d, "tls": false, "drift": "correct", "drift-events": "off"}}""".formatted(target, device.port()));
         await().until(() -> send("GET", "/api/v1/targets/" + target, "")
                 .at("/state/sync")
                 .asText()

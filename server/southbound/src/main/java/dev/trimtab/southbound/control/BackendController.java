@@ -605,9 +605,7 @@ public final class BackendController implements Controller {
         report.term(term);
         runner.start(lease, setAside.asReceived(lease.sent()));
         reboot.resume();
-        if (connection.isObserved()) {
-            report.observeOnly();
-        }
+        report.policy(connection.drift().policy());
         turn.await(context.hasChangesWaiting() || connection.adapter() != null);
         Runner.Lanes lanes = runner.open(connecting(context, isRestored)).orElse(null);
         if (lanes == null) {

@@ -3,6 +3,7 @@ package dev.trimtab.southbound.state;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.base.Ascii;
+import dev.trimtab.core.target.ConnectionSettings.Drift.Policy;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
@@ -134,6 +135,7 @@ public final class StateReport {
         edits.add(new Edit.Delete(state.child("partly-in-effect"), "true"));
         edits.add(new Edit.Delete(state.child("master-arbitration"), "true"));
         edits.add(new Edit.Delete(state.child("observe-only"), "true"));
+        edits.add(new Edit.Delete(state.child("drift-policy"), "\"\""));
         edits.addAll(detection(null));
         saved();
         expectedBack(null);
@@ -186,8 +188,11 @@ public final class StateReport {
         }
     }
 
-    public void observeOnly() {
-        put(new Edit.Put(state.child("observe-only"), "true", null));
+    public void policy(Policy policy) {
+        put(
+                policy == Policy.OBSERVE
+                        ? new Edit.Put(state.child("observe-only"), "true", null)
+                        : leaf("drift-policy", Ascii.toLowerCase(policy.name())));
     }
 
     /** The nodes of the model that the import of an observed device skips. */

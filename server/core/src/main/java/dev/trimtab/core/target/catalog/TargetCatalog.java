@@ -169,9 +169,7 @@ public final class TargetCatalog {
         }
         Duration requestTimeout = seconds(leaves, "/request-timeout");
         var drift = new Drift(
-                "true".equals(optional(leaves, "/observe-only"))
-                        ? Drift.Policy.OBSERVE
-                        : Drift.Policy.valueOf(leaf(leaves, "/drift").toUpperCase(Locale.ROOT)),
+                policy(leaves),
                 seconds(leaves, "/drift-interval"),
                 !"false".equals(optional(leaves, "/read-back")),
                 patterns(leaves, "/strict-path"),
@@ -218,6 +216,19 @@ public final class TargetCatalog {
                                 ? Duration.ZERO
                                 : seconds(leaves, "/telemetry-interval")),
                 optional(leaves, "/proxy"));
+    }
+
+    /** Unless the settings say otherwise, drift is overwritten only where nobody else is expected to edit. */
+    private static Drift.Policy policy(Map<Path, List<String>> leaves) {
+        if ("true".equals(optional(leaves, "/observe-only"))) {
+            return Drift.Policy.OBSERVE;
+        }
+        String chosen = optional(leaves, "/drift");
+        if (chosen != null) {
+            return Drift.Policy.valueOf(chosen.toUpperCase(Locale.ROOT));
+        }
+        boolean isShared = optional(leaves, "/adapter") == null && !"true".equals(optional(leaves, "/exclusive"));
+        return isShared ? Drift.Policy.REPORT : Drift.Policy.CORRECT;
     }
 
     /** A text that is no path fails the transaction that writes it. */
