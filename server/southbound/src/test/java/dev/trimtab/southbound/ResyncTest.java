@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.trimtab.core.log.ConfigStore;
+import dev.trimtab.core.port.audit.AuditEvent;
 import dev.trimtab.core.runtime.controller.Supervisor;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.Models;
@@ -13,6 +14,7 @@ import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.backend.ApplyObserver;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendChange;
 import dev.trimtab.southbound.backend.BackendRefusedException;
@@ -44,6 +46,7 @@ class ResyncTest {
         }
         """);
 
+    private final List<AuditEvent> audited = new CopyOnWriteArrayList<>();
     private final TestServer server = new TestServer(MODELS);
     private final List<FakeBackend> connections = new CopyOnWriteArrayList<>();
     private final AtomicInteger timeouts = new AtomicInteger();
@@ -112,11 +115,45 @@ class ResyncTest {
         assertThat(device.configuration()).contains("1500");
     }
 
-    @Test
-    void deviceThatHasLostItsConfigurationIsNotInSyncWhereThatIsOnlyReported() {
-        add("report", false);
+    @ParameterizedTest
+    @CsvSource({"report, false", "report, true", "adopt, false"})
+    void deviceThatHasRestartedEmptyIsFilledUnderEveryPolicy(String policy, boolean exclusive) {
+        FakeBackend device = add(policy, exclusive);
+        device.connect(0);
+        awaitState("unreachable");
+        device.reset();
+        set("p2", 9000);
 
-        FakeBackend device = newReconciler(FakeBackend::reset);
+        device.connect(2);
+
+        awaitState("in-sync");
+        assertThat(device.configuration()).contains("1500", "9000");
+        assertThat(audited.toString()).contains("correct leaf /ports/port[name=p1], which was missing");
+    }
+
+    @Test
+    void whatAColleagueHasDeletedStaysDeletedAlsoAfterAnOutage() {
+        FakeBackend device = add("report", false);
+        device.reset();
+        southbound.compare(LEAF);
+        awaitState("drifted");
+        device.connect(0);
+        awaitState("unreachable");
+
+        device.connect(2);
+
+        awaitState("drifted");
+        assertThat(device.configuration()).doesNotContain("1500");
+    }
+
+    @Test
+    void deviceThatHasLostAPartOfItsConfigurationIsNotInSyncWhereThatIsOnlyReported() {
+        add("report", false);
+        set("p2", 9000);
+        await().until(() -> connections.getLast().configuration().contains("9000"));
+        awaitState("in-sync");
+
+        FakeBackend device = newReconciler(one -> one.remove("/ports/port[name=p1]"));
 
         awaitState("drifted");
         assertThat(device.told()).isEmpty();
@@ -174,7 +211,7 @@ class ResyncTest {
     }
 
     private FakeBackend add(String policy, boolean exclusive) {
-        southbound.start(new Supervisor(), server.service());
+        southbound.start(new Supervisor(), server.service(), ApplyObserver.NONE, audited::add, (_, _) -> false);
         server.commit(TestServer.update(TargetId.SYSTEM, ENTRY, """
             {"model":"net","version":"1.0.0","connection":{"address":"127.0.0.1","drift":"%s","exclusive":%s}}""".formatted(policy, exclusive)));
         set("p1", 1500);

@@ -139,6 +139,14 @@ final class Database implements AutoCloseable {
         return members.primary().isReplicated();
     }
 
+    /** The id of the primary's process, as the driver's heartbeat knows it. MongoDB tells it since 4.4. */
+    Optional<String> process() throws BackendUnavailableException {
+        return members.primary().client().getClusterDescription().getServerDescriptions().stream()
+                .flatMap(server -> Optional.ofNullable(server.getTopologyVersion()).stream())
+                .map(version -> version.getProcessId().toHexString())
+                .findFirst();
+    }
+
     /** How many changes of subscribers this connection may have made. */
     long events() {
         return events.get();

@@ -146,6 +146,11 @@ final class TargetClient implements SystemClient {
     }
 
     @Override
+    public Optional<String> run(URI database) throws BackendException {
+        return connections.database(database).process();
+    }
+
+    @Override
     public Collection<String> names(URI database, ObjectKind kind) throws BackendException {
         return connections.database(database).list(DatabaseInspector.DOCUMENTS_MAX).stream()
                 .map(SubscriberDocument::imsiOf)

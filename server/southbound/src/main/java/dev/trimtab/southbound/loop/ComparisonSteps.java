@@ -15,6 +15,7 @@ import dev.trimtab.southbound.drift.Checked;
 import dev.trimtab.southbound.drift.Drift;
 import dev.trimtab.southbound.hold.Hold;
 import dev.trimtab.southbound.loop.Watch.Due;
+import dev.trimtab.southbound.loop.Watch.Emptiness;
 import dev.trimtab.southbound.observe.Correction;
 import dev.trimtab.southbound.observe.Coverage;
 import dev.trimtab.southbound.observe.Observed;
@@ -66,6 +67,7 @@ final class ComparisonSteps {
     private Instant corrected;
     private boolean isActing;
     private boolean isRequested;
+    private Emptiness emptiness;
     private DeviceEvents events;
 
     ComparisonSteps(Transition next, Watch watch) {
@@ -86,6 +88,7 @@ final class ComparisonSteps {
         corrected = watch.response().corrected();
         isActing = watch.response().isActing();
         isRequested = watch.response().isRequested();
+        emptiness = watch.response().emptiness();
         events = watch.events();
     }
 
@@ -96,7 +99,7 @@ final class ComparisonSteps {
                 ended,
                 failures,
                 new Watch.Findings(last, coverage, notImported, revoked),
-                new Watch.Response(settled, corrected, isActing, isRequested),
+                new Watch.Response(settled, corrected, isActing, isRequested, emptiness),
                 events);
     }
 
@@ -177,6 +180,36 @@ final class ComparisonSteps {
     void sessionChanged() {
         forgetCoverage();
         events = events.interrupted();
+    }
+
+    /** The backend has ended its session, or has not taken a new one. */
+    void wasAway() {
+        if (emptiness == Emptiness.DRIFT && !next.policy().correctsDrift()) {
+            emptiness = Emptiness.RESTART;
+        }
+    }
+
+    /** Under every policy, a backend that has restarted empty gets the whole configuration. Returns whether it does. */
+    boolean refill(Observed.Compared found) {
+        boolean isRefilled = emptiness == Emptiness.RESTART
+                && found.loss() == Observed.Loss.ALL
+                && !next.hold.isOn()
+                && !next.settings.isObserved();
+        noteLoss(found);
+        if (isRefilled) {
+            emptiness = Emptiness.DRIFT;
+            var _ = resend(true);
+            isActing = false; // a comparison follows, and clears what an earlier one has shown
+        }
+        return isRefilled;
+    }
+
+    private void noteLoss(Observed.Compared found) {
+        if (found.loss() != Observed.Loss.ALL || next.policy().correctsDrift()) {
+            emptiness = Emptiness.DRIFT;
+        } else if (emptiness == Emptiness.DRIFT || next.hold.isOn()) {
+            emptiness = Emptiness.KNOWN;
+        }
     }
 
     /** A new session has compared the device by itself. */
@@ -267,7 +300,9 @@ final class ComparisonSteps {
             case Observed.Compared found -> {
                 coverage = result.check().coverage();
                 Drift drift = show(found, _ -> true);
-                if (run().appliesPolicy()) {
+                if (run().appliesPolicy() && refill(found)) {
+                    end(SOON);
+                } else if (run().appliesPolicy()) {
                     applyPolicy(found, drift, result.intended());
                 } else {
                     boolean mayRepairItself = corrects
@@ -410,6 +445,7 @@ final class ComparisonSteps {
     private Drift show(Observed.Compared found, Predicate<Edit> counts) {
         Drift drift = Drift.of(found, next.now, counts);
         failures = 0;
+        noteLoss(found);
         events = events.compared(drift.edits());
         last = new Checked(next.settings.id().name(), Optional.of(drift), found.remark(), authorsOf(drift.edits()));
         settled = drift.count() == 0 ? null : settled;

@@ -170,6 +170,10 @@ final class RoundSteps {
             next.run(new Command.StoreLostSession(next.sent.unconfirmed()));
         }
         next.comparisons.sessionChanged();
+        if (session.number() > 0
+                || (changed.session() == 0 && !changed.problem().isEmpty())) {
+            next.comparisons.wasAway();
+        }
         session = new Session(changed.session(), false, session.traits());
         boolean isConnected = changed.session() != 0;
         if (isConnected) {
@@ -267,6 +271,9 @@ final class RoundSteps {
             doubt = next.policy().correctsDrift() && !greeted.hasDeletions()
                     ? Objects.requireNonNullElse(doubt, Verdict.UNWRITTEN)
                     : Verdict.RECONNECTED;
+        }
+        if (greeted.check() instanceof Event.Check first && first.observed() instanceof Observed.Compared found) {
+            var _ = next.comparisons.refill(found);
         }
         session = new Session(session.number(), true, session.traits());
         again();

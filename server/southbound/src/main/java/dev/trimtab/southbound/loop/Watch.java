@@ -38,6 +38,16 @@ public record Watch(
         CHECK
     }
 
+    /** What it means if the backend shows nothing of its configuration. */
+    public enum Emptiness {
+        /** Somebody has deleted it. */
+        DRIFT,
+        /** The backend has been away since its last comparison, so it has restarted empty. */
+        RESTART,
+        /** It showed nothing at its last comparison either, so an outage explains nothing. */
+        KNOWN
+    }
+
     /**
      * A running comparison, with what its result depends on.
      *
@@ -62,7 +72,8 @@ public record Watch(
      * @param isActing whether the next confirmed change comes from it
      * @param isRequested whether a user's correction is not confirmed yet
      */
-    public record Response(@Nullable Drift settled, Instant corrected, boolean isActing, boolean isRequested) {}
+    public record Response(
+            @Nullable Drift settled, Instant corrected, boolean isActing, boolean isRequested, Emptiness emptiness) {}
 
     static Watch initial(String backend) {
         return new Watch(
@@ -72,7 +83,7 @@ public record Watch(
                 0,
                 new Findings(
                         Checked.unknown(backend, "it has not been compared yet"), Coverage.NONE, Set.of(), List.of()),
-                new Response(null, Instant.MIN, false, false),
+                new Response(null, Instant.MIN, false, false, Emptiness.DRIFT),
                 DeviceEvents.INITIAL);
     }
 }

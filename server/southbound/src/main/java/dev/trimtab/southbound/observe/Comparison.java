@@ -46,6 +46,9 @@ public final class Comparison {
     /** How many of the given leaves the device has, with whatever value. */
     private long kept;
 
+    /** Whether the device has a value or an entry as it is given. A default and the key of an entry that differs do not count. */
+    private boolean showsOurs;
+
     /** @param isShared whether a leaf-list may have values of others */
     public Comparison(TargetSnapshot given, PresentTree present, Predicate<Match> isShared) {
         this.given = given;
@@ -63,14 +66,20 @@ public final class Comparison {
         return List.copyOf(differences);
     }
 
-    /** Whether these differences leave the device without most of its configuration. After a reset it still has its factory settings. */
-    public boolean losesMost(List<Edit> edits) {
+    /** How much of its configuration these differences leave the device without. After a reset it still has its factory settings. */
+    Observed.Loss loss(List<Edit> edits, boolean isPartlyUnread) {
         long lost = edits.stream()
                 .filter(edit -> edit.before() == null)
                 .flatMap(edit -> Nodes.at(given, edit.path()).stream())
                 .mapToLong(ours -> Nodes.leaves(ours.node()))
                 .sum();
-        return lost > kept;
+        List<Edit.Put> others =
+                differences.stream().filter(edit -> edit.before() != null).toList();
+        boolean isAll = !showsOurs
+                && !isPartlyUnread
+                && lost > others.size()
+                && Set.copyOf(edits).containsAll(others); // or one is the hash of our password
+        return isAll ? Observed.Loss.ALL : Observed.Loss.of(lost > kept);
     }
 
     private void compare(Match ours) {
@@ -88,11 +97,14 @@ public final class Comparison {
                     : !isSame(schema, ours.node(), withoutOthers(ours, theirs.get()))
                             && !isSameXPath(ours, theirs.get())) {
                 add(ours, theirs);
+            } else if (!showsOurs) {
+                showsOurs = !schema.isKey() && !Nodes.repeatsKey(ours) && !Nodes.isDefault(schema, ours.node());
             }
         } else if (theirs.isEmpty() && Nodes.isEntity(at)) {
             add(ours, theirs);
         } else if (UserOrder.isSame(ours.node(), theirs.orElse(null))) {
             kept += values(ours.node());
+            showsOurs = true;
         } else {
             Nodes.below(given, at).forEach(this::compare);
         }

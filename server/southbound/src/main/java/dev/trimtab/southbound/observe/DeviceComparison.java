@@ -194,7 +194,7 @@ public final class DeviceComparison {
                 kept.stream().map(Edit::path).collect(Collectors.toSet()),
                 returned,
                 orders(),
-                comparison.losesMost(edits),
+                comparison.loss(edits, unknown.stream().anyMatch(present::isUnreadable)),
                 others,
                 unknown.isEmpty()
                         && !hidesPassword()

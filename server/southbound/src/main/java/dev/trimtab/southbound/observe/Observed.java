@@ -26,6 +26,19 @@ public sealed interface Observed {
         }
     }
 
+    /** How much of its configuration a backend lacks. */
+    enum Loss {
+        LITTLE,
+        /** As after a reset. */
+        MOST,
+        /** It shows none of the configured values. */
+        ALL;
+
+        static Loss of(boolean isMost) {
+            return isMost ? MOST : LITTLE;
+        }
+    }
+
     /**
      * The backend was read.
      *
@@ -38,7 +51,6 @@ public sealed interface Observed {
      * @param returned the paths of the edits for deleted nodes that are back. Only a request deletes them again. The same
      *     holds for values where an import had found the default in use, and for partly imported entries that are gone
      * @param orders the device's entries of each ordered list that one of the edits is about
-     * @param hasLostMost whether it lacks most of the configuration, as after a reset
      * @param others all that others have configured in what was read
      * @param isConclusive false if it may differ where nothing shows, as in a password that it never returns
      * @param deletesMost whether the edits delete most of an exclusive device's values
@@ -53,7 +65,7 @@ public sealed interface Observed {
             Set<Path> kept,
             Set<Path> returned,
             Map<Path, List<Path>> orders,
-            boolean hasLostMost,
+            Loss loss,
             List<Edit.Delete> others,
             boolean isConclusive,
             boolean deletesMost,
@@ -70,7 +82,7 @@ public sealed interface Observed {
                     Set.of(),
                     Set.of(),
                     Map.of(),
-                    hasLostMost,
+                    Loss.of(hasLostMost),
                     List.of(),
                     true,
                     false,
@@ -80,6 +92,10 @@ public sealed interface Observed {
         public static String tooManyDeletes(TargetId target) {
             return "a correction would delete most of the values on the exclusive device. Keep them with 'trimtab import "
                     + target + "', or delete them with 'trimtab drift " + target + " --correct --delete-most'";
+        }
+
+        public boolean hasLostMost() {
+            return loss != Loss.LITTLE;
         }
 
         public Stream<Edit> differences() {
@@ -97,7 +113,7 @@ public sealed interface Observed {
                     kept,
                     returned,
                     orders,
-                    hasLostMost,
+                    loss,
                     others,
                     isConclusive,
                     deletesMost,
@@ -114,7 +130,7 @@ public sealed interface Observed {
                     Set.copyOf(kept),
                     Set.copyOf(returned),
                     Map.copyOf(orders),
-                    hasLostMost,
+                    loss,
                     List.of(),
                     isConclusive,
                     deletesMost,

@@ -53,7 +53,7 @@ public final class ReportedDrift {
                 Set.of(),
                 Set.of(),
                 Map.of(),
-                hasLostMost,
+                Observed.Loss.of(hasLostMost),
                 List.of(),
                 findings.unknown().isEmpty(),
                 false,

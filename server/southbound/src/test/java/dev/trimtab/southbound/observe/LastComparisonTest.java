@@ -35,7 +35,7 @@ class LastComparisonTest {
             Set.of(),
             Set.of(),
             Map.of(),
-            false,
+            Observed.Loss.LITTLE,
             List.of(new Edit.Delete(NODE, "{}")),
             true,
             false,

@@ -77,6 +77,12 @@ final class DriftPolicy {
         return corrects(target, key);
     }
 
+    /** An object was lost in a restart of its system, so it is sent again under every policy. */
+    synchronized void noteLost(ObjectKey key, Inspector.Difference difference) {
+        requested.add(key);
+        found.put(key, difference);
+    }
+
     synchronized void noteWritten(TargetId target, ObjectKey key) {
         requested.remove(key);
         Inspector.Difference difference = found.remove(key);

@@ -49,6 +49,7 @@ final class ManagedSystem implements AutoCloseable {
     private final LeftBehind leftBehind;
     private final SystemWriter writer;
     private final Assignments assignments;
+    private final Refill refill;
     private final ReentrantLock lock = new ReentrantLock(true);
     private final Map<TargetId, Unfinished> unfinished = new ConcurrentHashMap<>();
 
@@ -99,6 +100,7 @@ final class ManagedSystem implements AutoCloseable {
                 recognizer);
         this.writer = new SystemWriter(address, isForgotten, client, ledgers, endpoints, leftBehind);
         this.assignments = new Assignments(address, client, health);
+        this.refill = new Refill(address, client, ledgers, recognizer, drift);
     }
 
     /** Makes the system and what is behind it hold exactly these objects of a target. */
@@ -107,6 +109,9 @@ final class ManagedSystem implements AutoCloseable {
         Ledger ledger = ledgers.of(target);
         lock.lock();
         try {
+            if (!wanted.isEmpty() && !holds(target, wanted)) {
+                refill.look(target); // after the change, an emptied system would have something of ours
+            }
             Goal goal = ledger.goal(address, wanted, transaction);
             goal.objects().stream()
                     .filter(object -> ledger.isLeftAsItIs(object, change) && !wasRefused(target, object))
@@ -349,6 +354,7 @@ final class ManagedSystem implements AutoCloseable {
             assignments.remove(target);
             refused.remove(target);
             recoveries.remove(target);
+            refill.forget(target);
             leftBehind.expire(target);
             ledger.forget(address);
         } finally {
@@ -406,6 +412,7 @@ final class ManagedSystem implements AutoCloseable {
         boolean isConcerned =
                 !wantedObjects(target).isEmpty() || ledgers.of(target).isPresent(address);
         BackendException failure = null;
+        refill.look(target);
         try {
             if (isConcerned) {
                 recognizer.verify(target, address, List.of());

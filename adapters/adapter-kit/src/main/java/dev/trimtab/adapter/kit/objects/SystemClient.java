@@ -254,6 +254,14 @@ public interface SystemClient extends SharedClient {
     }
 
     /**
+     * A text that changes whenever the system starts, such as the id of its process; empty if the client knows none. By it the kit notices a
+     * restart that has made no request fail.
+     */
+    default Optional<String> run(URI system) throws BackendException {
+        return Optional.empty();
+    }
+
+    /**
      * The names of the objects of a readable kind that a system has, whoever made them. By them the kit finds the objects that were meant
      * for another system, and tells no system a name that it does not know.
      */

@@ -53,6 +53,29 @@ class ColleaguesTest {
     }
 
     @Test
+    void systemThatIsEmptyAfterAnOutageGetsEverythingWithTheNextChange() throws BackendException {
+        registry.failsReads = true;
+        assertThatExceptionOfType(BackendUnavailableException.class)
+                .isThrownBy(() -> apply(Map.of("a", 1, "b", 1, "c", 1)));
+        registry.records.clear();
+        registry.failsReads = false;
+
+        apply(Map.of("a", 1, "b", 1, "c", 1));
+
+        assertThat(registry.records).isEqualTo(Map.of("a", 1, "b", 1, "c", 1));
+        assertThat(backend.observer().orElseThrow().takeCorrections(LAB)).hasSize(2);
+    }
+
+    @Test
+    void systemThatSomebodyHasEmptiedGetsOnlyTheNextChange() throws BackendException {
+        registry.records.clear();
+
+        apply(Map.of("a", 1, "b", 1, "c", 1));
+
+        assertThat(registry.records).isEqualTo(Map.of("c", 1));
+    }
+
+    @Test
     void deletingTheEntryEndsTheWait() throws BackendException {
         registry.records.remove("a");
         assertThatExceptionOfType(BackendRefusedException.class).isThrownBy(() -> apply(Map.of("a", 2, "b", 1)));

@@ -1,0 +1,117 @@
+package dev.trimtab.adapter.kit.objects;
+
+import com.google.common.collect.Lists;
+import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.adapter.kit.BackendUnavailableException;
+import dev.trimtab.model.TargetId;
+import java.net.URI;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Finds out that a system has restarted empty, and has a target's objects sent to it again although the target only reports drift. Not
+ * thread-safe; its owner holds the system's lock. Source: ADR 170.
+ */
+final class Refill {
+    private final URI system;
+    private final SharedClient client;
+    private final Ledgers ledgers;
+    private final Recognizer recognizer;
+    private final DriftPolicy drift;
+    private final Map<TargetId, Sight> sights = new HashMap<>();
+
+    /**
+     * What the last look has found.
+     *
+     * @param kinds of how many kinds the system showed an object of the target
+     * @param wasAway whether it has failed to answer since
+     */
+    private record Sight(int kinds, Optional<String> run, boolean wasAway) {
+        static final Sight FIRST = new Sight(1, Optional.empty(), false);
+
+        /** Whether a restart explains that nothing is left. People delete one kind after the other. */
+        boolean meansRestart(Optional<String> now) {
+            boolean isNewRun = run.isPresent() && now.isPresent() && !run.equals(now);
+            return kinds > 1 || (kinds == 1 && (wasAway || isNewRun));
+        }
+    }
+
+    Refill(URI system, SharedClient client, Ledgers ledgers, Recognizer recognizer, DriftPolicy drift) {
+        this.system = system;
+        this.client = client;
+        this.ledgers = ledgers;
+        this.recognizer = recognizer;
+        this.drift = drift;
+    }
+
+    /** Reads a few objects. A failure is only noted: the check or the change that follows reports it. */
+    void look(TargetId target) {
+        if (drift.corrects(target) || !ledgers.of(target).hasReadable(system)) {
+            sights.remove(target);
+            return;
+        }
+        Sight last = sights.getOrDefault(target, Sight.FIRST);
+        try {
+            recognizer.require(target, system);
+            Optional<String> run = client.forTarget(target).run(system);
+            if (run.isEmpty() && client.inspector().isPresent()) {
+                return; // such a system is not polled
+            }
+            Map<ObjectKind, List<ObjectKey>> keys = readable(target);
+            int kinds = 0;
+            for (List<ObjectKey> all : keys.values()) {
+                List<ObjectKey> sample = all.subList(0, Math.min(all.size(), Evidence.SAMPLE));
+                kinds += showsAny(target, List.of(all.getFirst())) || showsAny(target, sample) ? 1 : 0;
+            }
+            if (kinds == 0 && last.meansRestart(run)) {
+                recognizer.verify(target, system, List.of());
+                markIfEmpty(target, keys.values().stream().flatMap(List::stream).toList());
+            }
+            sights.put(target, new Sight(kinds, run, false));
+        } catch (BackendException e) {
+            if (e instanceof BackendUnavailableException unavailable && !unavailable.isUnfinished()) {
+                sights.put(target, new Sight(last.kinds(), last.run(), true));
+            }
+        }
+    }
+
+    void forget(TargetId target) {
+        sights.remove(target);
+    }
+
+    private Map<ObjectKind, List<ObjectKey>> readable(TargetId target) {
+        SystemClient reader = client.forTarget(target);
+        return ledgers.of(target).present(system).stream()
+                .filter(key -> key.endpoint().equals(system) && key.kind().isReadable() && reader.canDrift(key.kind()))
+                .collect(Collectors.groupingBy(ObjectKey::kind));
+    }
+
+    private boolean showsAny(TargetId target, List<ObjectKey> keys) throws BackendException {
+        SystemClient reader = client.forTarget(target);
+        for (List<ObjectKey> read : new Comparison(reader).reads(keys)) {
+            for (List<ObjectKey> portion : Lists.partition(read, BulkWriter.PORTION_MAX)) {
+                if (!reader.probe(system, portion).isEmpty()) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    private void markIfEmpty(TargetId target, List<ObjectKey> keys) throws BackendException {
+        if (showsAny(target, keys)) {
+            return;
+        }
+        Ledger ledger = ledgers.of(target);
+        var comparison = new Comparison(client.forTarget(target));
+        for (ObjectKey key : keys) {
+            ledger.acceptedObject(key)
+                    .flatMap(object -> comparison.of(object, null))
+                    .ifPresent(difference -> drift.noteLost(key, difference));
+            ledger.noteGone(system, key);
+        }
+    }
+}
