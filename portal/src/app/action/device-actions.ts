@@ -4,16 +4,16 @@ import { entryOf } from '../model/path';
 import { callAccess } from '../ui/access';
 import { ActionButtons } from './action-buttons';
 
-/** The buttons that ping from a gNMI device and reboot it. An observed one is never rebooted. */
+/** The buttons that ping from a gNMI device and reboot it. An observed one is never rebooted. Saving is offered while the server withholds it. */
 @Component({
   selector: 'tt-device-actions',
   imports: [ActionButtons],
   template: `
-    @if (isGnmiDevice() && access() !== 'none') {
+    @if ((isGnmiDevice() || isUnsaved()) && access() !== 'none') {
       <tt-action-buttons
         target="system"
         [path]="entry()"
-        [omitted]="device().state?.['observe-only'] ? ['reboot'] : []"
+        [omitted]="omitted()"
         (called)="called.emit()"
       />
     }
@@ -30,4 +30,10 @@ export class DeviceActions {
     const { connection } = this.device();
     return !!connection?.['address'] && connection['protocol'] !== 'netconf';
   });
+  protected readonly isUnsaved = computed(() => this.device().state?.['unsaved-cause'] === 'withheld');
+  protected readonly omitted = computed(() => [
+    ...(this.isGnmiDevice() ? [] : ['ping']),
+    ...(this.isGnmiDevice() && !this.device().state?.['observe-only'] ? [] : ['reboot']),
+    ...(this.isUnsaved() ? [] : ['save']),
+  ]);
 }

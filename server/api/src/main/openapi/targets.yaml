@@ -804,6 +804,7 @@ components:
         not-imported: {type: string, description: The first few nodes of the model that the import of an observed device skips.}
         subscription-error: {type: string, description: Why a connected backend reports no state.}
         unsaved: {type: string, description: Why a restart of the device would or might lose changes.}
+        unsaved-cause: {type: string, description: 'The kind of that reason: `off`, `waiting`, `failed`, `unknown`, or `withheld` if a save would also store an edit of somebody else.'}
         expected-back: {type: string, format: date-time, description: 'The device was told to reboot, and may be away until this time.'}
         drift:
           title: DriftSummary

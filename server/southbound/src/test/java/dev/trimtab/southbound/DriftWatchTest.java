@@ -129,9 +129,7 @@ class DriftWatchTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock = """
+    @CsvSource(delimiter = '|', textBlock = """
             "address":"127.0.0.1"                                   | report
             "address":"127.0.0.1","exclusive":true                  | correct
             "adapter":"any"                                         | correct

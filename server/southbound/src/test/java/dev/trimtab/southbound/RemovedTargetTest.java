@@ -14,6 +14,7 @@ import dev.trimtab.core.transaction.RevisionMarks;
 import dev.trimtab.core.transaction.TestModels;
 import dev.trimtab.core.transaction.TestServer;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.apply.UnsavedEdits;
 import dev.trimtab.southbound.backend.ApplyObserver;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.drift.Corrections;
@@ -144,7 +145,8 @@ class RemovedTargetTest {
                             holds,
                             () -> runner.state().hold()),
                     new SetAside(context, server.store()),
-                    releases);
+                    releases,
+                    new UnsavedEdits(Clock.systemUTC(), Optional::empty));
             var commands = new RoundCommands(
                     runner,
                     drivers,

@@ -404,7 +404,7 @@ class DeviceProfilesTest {
     void eosSavesNeitherAnImportNorAnUnconfirmedChange() throws IOException {
         try (var device = new VendorDevice(Vendor.EOS, model)) {
             configure(device.inside(), "{'box:host':{'name':'leaf'}}");
-            connect(device.port(), profile(Vendor.EOS) + ",'save':'by-server'");
+            connect(device.port(), profile(Vendor.EOS));
             ok("POST", "/api/v1/targets/" + target + "/import", "");
             String commit = ok(
                             "POST",

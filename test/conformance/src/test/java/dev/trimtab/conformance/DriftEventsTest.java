@@ -57,6 +57,31 @@ class DriftEventsTest {
     }
 
     @Test
+    void unsavedEditOfAColleagueIsSavedOnlyOnRequestOrByThem() throws IOException {
+        manage(REPORT, Habit.NOTIFICATIONS, Habit.INTERLEAVE);
+        awaitState("\"drift-detection\":\"events\"");
+        rename("experiment");
+        awaitState("drifted");
+
+        JsonNode change = target.apply("PUT", "/clock", "{'zone':'UTC'}");
+
+        assertThat(change.toString()).contains("applied", "somebody else has edited", target.name() + "]/save");
+        assertThat(device.read("startup", "//host-name | //zone")).doesNotContain("experiment", "UTC");
+        target.awaitWords("/api/v1/alarms", "backend-not-saved");
+
+        target.send("POST", "/system/v1.0.x/system/system/targets/target/" + target.name() + "/save", "{}");
+        assertThat(device.read("startup", "//host-name | //zone")).contains("experiment", "UTC");
+        target.apply("PUT", "/clock", "{'zone':'CET'}");
+        assertThat(device.read("startup", "//zone")).containsExactly("CET");
+
+        rename("kept");
+        target.awaitWords(target.entry() + "/drift", "kept");
+        device.ask("<copy-config><target><startup/></target><source><running/></source></copy-config>");
+        target.apply("PUT", "/clock", "{'zone':'EET'}");
+        assertThat(device.read("startup", "//zone")).containsExactly("EET");
+    }
+
+    @Test
     void authorStandsInTheDriftTheAlarmAndTheAdoption() throws IOException {
         manage(REPORT, Habit.NOTIFICATIONS, Habit.INTERLEAVE);
         awaitState("\"drift-detection\":\"events\"");

@@ -146,7 +146,7 @@ class GnoiTest {
 
     @Test
     void rebootAsksFirstAndTheDeviceGetsItsLostChangesWhenItReturns() throws Exception {
-        connect(device.port(), "");
+        connect(device.port(), ",'save':'never'");
         rename("");
 
         String confirmation = confirmation();
@@ -194,7 +194,7 @@ class GnoiTest {
 
     @Test
     void rebootNeedsItsApprovalAndTheDevicesRefusalLeavesNothingBehind() {
-        connect(device.port(), ",'save':'by-server'");
+        connect(device.port(), "");
         String confirmation = confirmation();
         assertThat(confirmation).contains("Edits of others").doesNotContain("Trimtab");
         device.system().react(Reaction.REFUSES);
@@ -244,7 +244,7 @@ class GnoiTest {
     @Test
     void pendingCommitOfAnyTargetAtTheAddressRefusesAReboot() {
         String first = connect(device.port(), "");
-        connect(device.port(), ",'drift':'adopt'");
+        connect(device.port(), ",'drift':'adopt','save':'never'");
         String confirmation = confirmation();
         assertThat(confirmation).contains("Other targets at its address: 1", "drops them from the configuration");
         rename("?confirm-within=600");

@@ -271,13 +271,13 @@ class NetconfProfilesTest {
     }
 
     @Test
-    void saveThatFailsOnIosXeIsARefusal() throws Exception {
+    void saveThatFailsOnIosXeLeavesTheChangeAppliedAndSaysSo() throws Exception {
         start(Vendor.IOS_XE, "");
         device.answer("save-config", "<result>Save running-config unsuccessful</result>");
 
         target.send("PUT", target.url("/clock"), "{'zone':'UTC'}");
 
-        target.awaitWords(target.entry(), "refused", "not saved", "unsuccessful");
+        target.awaitWords(target.entry(), "in-sync", "saving has failed", "unsuccessful");
     }
 
     @ParameterizedTest

@@ -91,7 +91,7 @@ public record DeviceProfile(
                         Habit.REFUSES_WITH_INTERNAL,
                         Habit.ANSWERS_EMPTY);
             case "sr-linux" -> vendor(Map.of("origin", "openconfig", "save", "never"));
-            case "eos" -> vendor(Map.of("save", "never"));
+            case "eos" -> vendor(Map.of("save", "by-server"));
             case "junos" ->
                 vendor(
                         Map.of(

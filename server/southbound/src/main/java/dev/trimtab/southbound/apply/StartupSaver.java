@@ -6,6 +6,7 @@ import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.observe.Observed;
 import dev.trimtab.southbound.plan.Plan;
 import dev.trimtab.southbound.records.BackendContext;
 import dev.trimtab.southbound.records.Results;
@@ -14,7 +15,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Says when a device's restart would lose changes, and saves them if the settings ask for that. Not thread-safe. */
+/**
+ * Saves a device's changes for its next start, unless that would also save an edit of somebody else. Says when a restart would lose changes.
+ * Thread-safe; calls block. Source: ADR 171.
+ */
 public final class StartupSaver {
     private static final String WAITING = "changes are not saved yet: ";
 
@@ -27,7 +31,11 @@ public final class StartupSaver {
     private static final String TURNED_OFF =
             "connection/netconf/save-startup is off, so a restart of the device loses changes";
 
+    private static final String WITHHELD =
+            "not saved, because somebody else has edited the device since its last save. To save their edit too, run: trimtab call -t system '/system/targets/target[name=%s]/save'%s";
+
     private static final String MARK = "changes";
+    private static final String OTHERS = "others";
 
     private static final Duration RETRY = Duration.ofMinutes(1);
 
@@ -35,6 +43,16 @@ public final class StartupSaver {
     private final Backend backend;
     private final long term;
     private final SaveMode mode;
+    private final UnsavedEdits others;
+
+    /** Whether the server saves this device. For NETCONF, only a session tells. */
+    private boolean saves;
+
+    /** Whether it is stored that others have edited the device, so that the next leader does not save their edits. */
+    private boolean areOthersStored;
+
+    /** Whether a change may be on its way to the device. */
+    private boolean isSending;
 
     /** Whether the device may have got a change since the last save. It is stored, so that the next leader saves. */
     private boolean isUnsaved;
@@ -43,14 +61,22 @@ public final class StartupSaver {
     private boolean isFirstChange;
 
     private Instant nextTry = Instant.MIN;
+    private Instant nextStartupRead = Instant.MIN;
 
-    public StartupSaver(BackendContext context, Backend backend, long term) {
+    public StartupSaver(BackendContext context, Backend backend, long term, UnsavedEdits others) {
         this.context = context;
         this.backend = backend;
         this.term = term;
         this.mode = context.connection().saveMode();
-        this.isUnsaved =
-                isTracked(mode) && context.records().unsaved().get(MARK).isPresent();
+        this.others = others;
+        this.saves = mode == SaveMode.BY_SERVER;
+        boolean hasMarks = isTracked(mode) || context.connection().netconf() != null;
+        this.isUnsaved = hasMarks && context.records().unsaved().get(MARK).isPresent();
+        this.areOthersStored =
+                hasMarks && context.records().unsaved().get(OTHERS).isPresent();
+        if (areOthersStored) {
+            others.announce();
+        }
         if (context.connection().isObserved()) {
             if (isUnsaved) {
                 context.report()
@@ -70,12 +96,15 @@ public final class StartupSaver {
     }
 
     /** Reports what a new session shows about a device whose settings do not say who saves. */
-    public void connected() {
+    public synchronized void connected() {
         if (isTracked(mode) || context.connection().isObserved()) {
             return;
         }
         Backend.Saving saving = backend.saving();
-        if (saving == Backend.Saving.OFF) {
+        saves = saving == Backend.Saving.BY_SERVER;
+        if (saves && isUnsaved) {
+            unreachable();
+        } else if (saving == Backend.Saving.OFF) {
             context.report().unsaved(UnsavedCause.OFF, TURNED_OFF);
         } else if (saving == Backend.Saving.UNKNOWN && mode == SaveMode.UNKNOWN) {
             context.report().unsaved(UnsavedCause.UNKNOWN, NOT_KNOWN);
@@ -85,16 +114,20 @@ public final class StartupSaver {
     }
 
     /** What a dry run says about the save after the change. Has no side effects, but may read the device. */
-    public static Optional<String> warning(BackendContext context, Backend backend) {
-        return warning(context.connection(), backend);
+    public Optional<String> warning() {
+        return warning(context.connection(), backend, others.exist());
     }
 
-    static Optional<String> warning(ConnectionSettings connection, Backend backend) {
+    static Optional<String> warning(ConnectionSettings connection, Backend backend, boolean knowsEdits) {
         if (connection.isObserved()
-                || (connection.saveMode() != SaveMode.BY_SERVER && backend.saving() != Backend.Saving.AFTER_SET)) {
+                || (connection.saveMode() != SaveMode.BY_SERVER && backend.saving() != Backend.Saving.BY_SERVER)) {
             return Optional.empty();
         }
-        return switch (backend.compareStartup()) {
+        Backend.Startup startup = backend.compareStartup();
+        if (knowsEdits && startup != Backend.Startup.SAME) {
+            return Optional.of("somebody else has edited the device since its last save, so this change is not saved");
+        }
+        return switch (startup) {
             case SAME -> Optional.empty();
             case DIFFERS ->
                 Optional.of("the device has unsaved edits, and the save after this change also stores them in startup");
@@ -103,9 +136,29 @@ public final class StartupSaver {
         };
     }
 
+    /** Takes what the comparison of a new session has found. */
+    public void greeted(Observed.Compared found) {
+        others.compared(context.clock().instant(), found.edits(), found.hasLostMost());
+    }
+
+    /** Called after each comparison, and so after each event. */
+    public synchronized void compared() {
+        if (saves) {
+            others.refresh();
+            storeOthers(areOthersStored || others.areAnnounced());
+        }
+    }
+
     /** Called before a plan is applied. One that sends nothing, as an import's, leads to no save. */
-    public void sending(Plan plan) {
-        isFirstChange = !isUnsaved && isTracked(mode) && !plan.change().isEmpty();
+    public synchronized void sending(Plan plan) {
+        isSending = !plan.change().isEmpty();
+        if (saves && isSending) {
+            others.writing(plan);
+            if (others.exist()) {
+                readStartup(); // after the change, the two differ anyway
+            }
+        }
+        isFirstChange = !isUnsaved && (saves || isTracked(mode)) && isSending;
         if (isFirstChange) {
             context.records().unsaved().put(MARK, "true");
             isUnsaved = true;
@@ -113,15 +166,16 @@ public final class StartupSaver {
         nextTry = Instant.MIN;
     }
 
-    public void refused(boolean mayHavePart) {
+    public synchronized void refused(boolean mayHavePart) {
         if (isFirstChange && !mayHavePart) {
             clear();
         }
     }
 
     /** Ends a round. Returns when to call again, if something is left to save. */
-    public Optional<Instant> saveIfDue(Instant now, boolean hasRefused) {
+    public synchronized Optional<Instant> saveIfDue(Instant now, boolean hasRefused) {
         isFirstChange = false;
+        isSending = false;
         if (!isDue()) {
             return Optional.empty();
         }
@@ -140,19 +194,23 @@ public final class StartupSaver {
             // The end of a pending commit starts a round sooner.
             return Optional.of(now.plus(RETRY));
         }
-        return save().map(_ -> nextTry);
+        if (others.exist() && !now.isBefore(nextStartupRead)) {
+            nextStartupRead = now.plus(context.connection().drift().interval());
+            readStartup();
+        }
+        return isUnsaved ? saveOurs().map(_ -> now.plus(RETRY)) : Optional.empty();
     }
 
     /** Saves a change that the device has just taken, if it is final. Returns what its result has to say about saving. */
-    public Optional<String> applied(TargetSnapshot has) {
+    public synchronized Optional<String> applied(TargetSnapshot has) {
         if (mode == SaveMode.NEVER) {
             return Optional.of(NOT_SAVED);
         }
-        return isDue() && isFinal(has) ? save() : Optional.empty();
+        return isDue() && isFinal(has) ? saveOurs() : Optional.empty();
     }
 
     /** Nothing can be saved for now, whether or not a commit is confirmed meanwhile. */
-    public void unreachable() {
+    public synchronized void unreachable() {
         if (isDue()) {
             context.report().unsaved(UnsavedCause.WAITING, WAITING + UNTIL_IN_SYNC);
         }
@@ -160,17 +218,68 @@ public final class StartupSaver {
 
     private boolean isDue() {
         return isUnsaved
-                && mode == SaveMode.BY_SERVER
+                && saves
                 && !context.connection().isObserved()
                 && context.lease().isOurs();
     }
 
-    /** Returns why it has failed. */
-    private Optional<String> save() {
+    /** Saves the running configuration with the edits of others, because a person has asked for that. */
+    public synchronized void saveOnRequest() throws BackendRefusedException, BackendUnavailableException {
+        if (!saves) {
+            throw new BackendRefusedException("the server does not save this device; see the setting connection/save");
+        }
+        if (isSending
+                || !context.sent().unconfirmed().isEmpty()
+                || !context.sent().confirmed().stream().allMatch(this::isFinal)) {
+            throw new BackendRefusedException("a change is on its way, or waits for its confirmation");
+        }
+        save();
+    }
+
+    /** If startup equals running, somebody has saved all that the device has. */
+    private void readStartup() {
+        UnsavedEdits.Seen before = others.seen();
+        if (backend.compareStartup() == Backend.Startup.SAME) {
+            saved(before);
+        }
+    }
+
+    private void save() throws BackendRefusedException, BackendUnavailableException {
+        UnsavedEdits.Seen before = others.seen();
+        Results.requireLeadership(context.results());
+        backend.save(term);
+        saved(before);
+    }
+
+    private void saved(UnsavedEdits.Seen before) {
+        others.saved(before);
+        storeOthers(others.areAnnounced());
+        clear();
+    }
+
+    private void storeOthers(boolean exist) {
+        if (exist && !areOthersStored) {
+            context.records().unsaved().put(OTHERS, "true");
+        } else if (!exist && areOthersStored) {
+            context.records().unsaved().remove(OTHERS);
+        }
+        areOthersStored = exist;
+    }
+
+    /** Returns why it has not saved. */
+    private Optional<String> saveOurs() {
+        if (others.exist()) {
+            String reason = WITHHELD.formatted(
+                    context.id().target(),
+                    context.id().isDefault()
+                            ? ""
+                            : " '{\"backend\": \"" + context.id().name() + "\"}'");
+            storeOthers(true);
+            context.report().unsaved(UnsavedCause.WITHHELD, reason);
+            return Optional.of(reason);
+        }
         try {
-            Results.requireLeadership(context.results());
-            backend.save(term);
-            clear();
+            save();
             return Optional.empty();
         } catch (BackendRefusedException | BackendUnavailableException e) {
             String reason = "saving has failed, and is tried again: " + e.getMessage();
@@ -188,9 +297,11 @@ public final class StartupSaver {
     }
 
     private void clear() {
-        context.records().unsaved().remove(MARK);
+        if (isUnsaved) {
+            context.records().unsaved().remove(MARK);
+        }
         isUnsaved = false;
-        if (mode == SaveMode.BY_SERVER) {
+        if (saves) {
             context.report().saved();
         }
     }

@@ -73,8 +73,8 @@ public interface Backend extends AutoCloseable {
 
     /** How a change outlasts the device's restart. */
     enum Saving {
-        /** {@link #set} ends with saving the whole running configuration. */
-        AFTER_SET,
+        /** The device needs a {@link #save}. */
+        BY_SERVER,
         BY_DEVICE,
         /** The device needs a save, and the settings turn that off. */
         OFF,

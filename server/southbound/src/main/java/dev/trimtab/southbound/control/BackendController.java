@@ -32,6 +32,7 @@ import dev.trimtab.model.MigrationNote;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.apply.UnsavedEdits;
 import dev.trimtab.southbound.backend.ApplyObserver;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendRefusedException;
@@ -109,6 +110,7 @@ public final class BackendController implements Controller {
     private final StateReport report;
     private final Accounting accounting;
     private final Runner runner;
+    private final UnsavedEdits unsavedEdits;
     private final Pacer.Turn turn;
     private final ExpectedReboot reboot;
     private final StateStream stream = new StateStream();
@@ -162,6 +164,8 @@ public final class BackendController implements Controller {
                         .map(view -> view.snapshot().masked(text))
                         .orElse(text));
         this.accounting = new Accounting(report);
+        this.unsavedEdits = new UnsavedEdits(
+                shared.clock(), () -> state().watch().findings().last().drift());
         this.runner = new Runner(
                 BackendState.initial(
                         new BackendState.Settings(id, ManagementPolicy.of(connection), connection.requestTimeout()),
@@ -303,6 +307,11 @@ public final class BackendController implements Controller {
         } catch (BackendUnavailableException _) {
             return false;
         }
+    }
+
+    /** Has a device save its running configuration. Blocks. */
+    void save() throws BackendRefusedException, BackendUnavailableException {
+        running().drivers().saver().saveOnRequest();
     }
 
     /** Blocks. One failure may be chance, so it tries twice. A held device gets no probe. */
@@ -619,7 +628,8 @@ public final class BackendController implements Controller {
                 var drivers = new Drivers(
                         new Drivers.Parts(context, backend, term, neighbours, shared.holds(), this::hold),
                         setAside,
-                        shared.releases())) {
+                        shared.releases(),
+                        unsavedEdits)) {
             serve(lanes, drivers, supervision);
         } finally {
             runner.close();
@@ -722,7 +732,7 @@ public final class BackendController implements Controller {
 
     /** Asks a device for its events. Returns null unless they have to come from its streamed values. */
     private @Nullable ChangeWatcher watchChanges(Backend backend) {
-        var listener = new LoopListener(runner, backend);
+        var listener = new LoopListener(runner, backend, unsavedEdits);
         if (connection.adapter() != null || connection.drift().events() == ConnectionSettings.Drift.Events.OFF) {
             listener.unavailable("the setting connection/drift-events is off");
             return null;

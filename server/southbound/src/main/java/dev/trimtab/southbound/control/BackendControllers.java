@@ -14,12 +14,14 @@ import dev.trimtab.southbound.driver.AdapterRecord;
 import dev.trimtab.southbound.loop.Event;
 import dev.trimtab.southbound.state.StateReports;
 import dev.trimtab.southbound.state.TargetState;
+import dev.trimtab.southbound.state.UnsavedCause;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -179,7 +181,8 @@ public final class BackendControllers {
     /** Wakes the reconcilers that save a device's changes once they are final. */
     public void saveIfDue(TargetId target) {
         of(target).stream()
-                .filter(backend -> backend.connection().saveMode() == SaveMode.BY_SERVER)
+                .filter(backend -> backend.connection().saveMode() == SaveMode.BY_SERVER
+                        || backend.report().unsavedCause().equals(Optional.of(UnsavedCause.WAITING)))
                 .forEach(backend -> backend.submit(new Event.Signalled()));
     }
 

@@ -15,6 +15,8 @@ import dev.trimtab.engine.schema.SchemaAction;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.backend.Backend;
+import dev.trimtab.southbound.backend.BackendRefusedException;
+import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.state.UnsavedCause;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -27,10 +29,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Implements the actions {@code reboot} and {@code ping} of a target's entry in {@code system}. Thread-safe. */
+/** Implements the actions {@code reboot}, {@code ping} and {@code save} of a target's entry in {@code system}. Thread-safe. */
 public final class DeviceActions {
     private static final Path REBOOT = Path.parse("/system/targets/target/reboot");
     private static final Path PING = Path.parse("/system/targets/target/ping");
+    private static final Path SAVE = Path.parse("/system/targets/target/save");
     private static final int DIGEST_LENGTH = 12;
 
     private final Backends backends;
@@ -53,10 +56,26 @@ public final class DeviceActions {
     }
 
     public Optional<ActionHandler> find(SchemaAction action) {
-        return action.among(List.of(REBOOT, PING))
+        return action.among(List.of(REBOOT, PING, SAVE))
                 .map(path -> path.equals(REBOOT)
                         ? new Reboot()
-                        : call -> gnoi(device(call)).ping(call.input()));
+                        : path.equals(SAVE)
+                                ? call -> save(device(call))
+                                : call -> gnoi(device(call)).ping(call.input()));
+    }
+
+    private static JsonNode save(BackendController device) {
+        if (device.connection().isObserved() || device.hold().isOn()) {
+            throw new Failure.FailedPrecondition("the device is not saved: it is held, or only observed").asException();
+        }
+        try {
+            device.save();
+            return JsonNodeFactory.instance.objectNode();
+        } catch (BackendRefusedException e) {
+            throw new Failure.FailedPrecondition("the device is not saved: " + e.getMessage()).asException();
+        } catch (BackendUnavailableException _) {
+            throw new Failure.Unavailable("the device of " + device.id(), Duration.ofSeconds(5)).asException();
+        }
     }
 
     private BackendController device(ActionCall call) {
@@ -70,9 +89,8 @@ public final class DeviceActions {
                 ? devices.getFirst()
                 : backends.one(target, name).orElseThrow();
         if (!chosen.isDevice()) {
-            throw new Failure.Unsupported(
-                            "the backend of " + chosen.id() + " is an adapter, and only a gNMI device has "
-                                    + call.action().name())
+            throw new Failure.Unsupported("the backend of " + chosen.id() + " is an adapter, and only a device has "
+                            + call.action().name())
                     .asException();
         }
         chosen.requireKnownDevice();
@@ -153,14 +171,15 @@ public final class DeviceActions {
         }
         String loss = switch (cause.get()) {
             case OFF -> "Trimtab does not save this device, so all changes since its last save are lost.";
-            case WAITING, FAILED -> "Changes are not saved yet, and are lost.";
+            case WAITING, FAILED, WITHHELD -> "Changes are not saved yet, and are lost.";
             case UNKNOWN -> "The device is not known to save, so changes since its last save may be lost.";
         };
         String afterwards = device.hold().isOn()
                 ? "It is held, so Trimtab does not send them again."
                 : switch (device.connection().drift().policy()) {
                     case CORRECT -> "Trimtab sends its own changes again, if it can still log in.";
-                    case REPORT, OBSERVE -> "Trimtab reports that as drift, and does not send them again.";
+                    case REPORT, OBSERVE ->
+                        "Trimtab reports that as drift, and sends them again only if the device is empty.";
                     case ADOPT -> "The drift policy is adopt, so Trimtab then drops them from the configuration too.";
                 };
         return loss + " " + afterwards;

@@ -108,7 +108,7 @@ public final class DeviceDriver implements Driver {
         return new DevicePreview(planner(), change, present).all(operations -> {
             List<BackendPreview> all = new ArrayList<>(new Trial(context, backend).of(change, present, operations));
             if (!operations.isEmpty()) {
-                StartupSaver.warning(context, backend)
+                saver.warning()
                         .ifPresent(text -> all.add(new BackendPreview(
                                 context.id().name(), "", BackendPreview.Outcome.CHANGE, "! " + text + "\n")));
             }
@@ -138,6 +138,9 @@ public final class DeviceDriver implements Driver {
                                         ? Neighbours.reason(proxy)
                                         : "");
         greeted = answer.seen().session();
+        if (answer.check() instanceof Event.Check check && check.observed() instanceof Observed.Compared found) {
+            saver.greeted(found);
+        }
         return answer;
     }
 

@@ -8,6 +8,7 @@ import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.Match;
 import dev.trimtab.southbound.apply.StartupSaver;
+import dev.trimtab.southbound.apply.UnsavedEdits;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
@@ -60,12 +61,12 @@ public final class Drivers implements AutoCloseable {
         }
     }
 
-    public Drivers(Parts parts, SetAside setAside, Releases releases) {
+    public Drivers(Parts parts, SetAside setAside, Releases releases, UnsavedEdits edits) {
         this.parts = parts;
         this.context = parts.context();
         this.backend = parts.backend();
         this.releases = releases;
-        this.saver = new StartupSaver(context, backend, parts.term());
+        this.saver = new StartupSaver(context, backend, parts.term(), edits);
         this.device = new DeviceDriver(parts, setAside, saver);
         this.adapter = new AdapterDriver(parts, releases);
     }

@@ -268,7 +268,10 @@ final class RoundSteps {
             doubt = next.status.get().differs() || !found.edits().isEmpty() ? Unknown.UNCOMPARED : null;
         } else {
             known = known.found(null);
-            doubt = next.policy().correctsDrift() && !greeted.hasDeletions()
+            boolean isFirst = isDevice()
+                    && !next.policy().isExclusive()
+                    && next.sent.snapshots().isEmpty();
+            doubt = (next.policy().correctsDrift() || isFirst) && !greeted.hasDeletions()
                     ? Objects.requireNonNullElse(doubt, Verdict.UNWRITTEN)
                     : Verdict.RECONNECTED;
         }

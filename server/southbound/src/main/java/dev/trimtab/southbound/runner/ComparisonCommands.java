@@ -126,11 +126,13 @@ public final class ComparisonCommands implements Controller {
                 yield result;
             }
             case Command.Adopt adopt -> new Event.Adopted(adopt, adopt(adopt));
-            case Command.EndComparison(boolean isAfterRestore, boolean differs) ->
-                new Event.ComparisonEnded(
+            case Command.EndComparison(boolean isAfterRestore, boolean differs) -> {
+                drivers.saver().compared();
+                yield new Event.ComparisonEnded(
                         isAfterRestore || (differs && drivers.parts().holds().awaitsReview())
                                 ? drivers.revocations(intended()).orElse(List.of())
                                 : List.of());
+            }
         };
     }
 

@@ -57,6 +57,7 @@ final class StreamedConfiguration {
         }
         deleted.merge(node, 1, Integer::sum);
         if (isSynced && expected().noneMatch(one -> Nodes.at(one, node).isEmpty())) {
+            watcher.listener().streamed(node);
             watcher.listener().changed(Authors.UNNAMED);
         }
     }
@@ -93,6 +94,7 @@ final class StreamedConfiguration {
             watcher.listener().available();
         }
         if (isSynced && expected().noneMatch(one -> has(one, leaf, schema, json))) {
+            watcher.listener().streamed(leaf);
             watcher.listener().changed(Authors.UNNAMED);
         }
     }

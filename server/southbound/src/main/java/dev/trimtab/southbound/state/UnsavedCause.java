@@ -8,6 +8,8 @@ public enum UnsavedCause {
     OFF,
     WAITING,
     FAILED,
+    /** A save would also store an edit of somebody else. */
+    WITHHELD,
     /** It is not known whether the device saves by itself. */
     UNKNOWN;
 

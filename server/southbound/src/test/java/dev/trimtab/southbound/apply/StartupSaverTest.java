@@ -23,8 +23,8 @@ class StartupSaverTest {
         "by-device, true, UNKNOWN, any unsaved edits of others",
         "by-device, true, DIFFERS, the device has unsaved edits"
     })
-    void dryRunWarnsOfWhatTheSaveAlsoStores(String save, boolean savesAfterSet, Startup startup, String words) {
-        assertThat(StartupSaver.warning(settings(save, Drift.Policy.CORRECT), new Device(savesAfterSet, startup)))
+    void dryRunWarnsOfWhatTheSaveAlsoStores(String save, boolean needsSave, Startup startup, String words) {
+        assertThat(StartupSaver.warning(settings(save, Drift.Policy.CORRECT), new Device(needsSave, startup), false))
                 .hasValueSatisfying(warning -> assertThat(warning).contains(words));
     }
 
@@ -35,8 +35,8 @@ class StartupSaverTest {
         "never, CORRECT, false, DIFFERS",
         "by-server, OBSERVE, false, DIFFERS"
     })
-    void dryRunIsSilentIfNothingElseIsSaved(String save, Drift.Policy policy, boolean savesAfterSet, Startup startup) {
-        assertThat(StartupSaver.warning(settings(save, policy), new Device(savesAfterSet, startup)))
+    void dryRunIsSilentIfNothingElseIsSaved(String save, Drift.Policy policy, boolean needsSave, Startup startup) {
+        assertThat(StartupSaver.warning(settings(save, policy), new Device(needsSave, startup), false))
                 .isEmpty();
     }
 
@@ -59,10 +59,10 @@ class StartupSaverTest {
                 null);
     }
 
-    private record Device(boolean savesAfterSet, Startup compareStartup) implements Backend {
+    private record Device(boolean needsSave, Startup compareStartup) implements Backend {
         @Override
         public Saving saving() {
-            return savesAfterSet ? Saving.AFTER_SET : Saving.BY_DEVICE;
+            return needsSave ? Saving.BY_SERVER : Saving.BY_DEVICE;
         }
 
         @Override

@@ -393,7 +393,8 @@ final class CheckRunner {
                 delivery.suspect() == null
                         ? ""
                         : Configurations.values(delivery.suspect()).toString(),
-                state.hold().asked().answer().kind() + " " + state.watch().response().emptiness(),
+                state.hold().asked().answer().kind() + " "
+                        + state.watch().response().emptiness(),
                 shown.phase() + " " + shown.awaitsLateSet() + shown.differed().equals(now)
                         + (shown.hasRefused() ? shown.error() : ""));
     }

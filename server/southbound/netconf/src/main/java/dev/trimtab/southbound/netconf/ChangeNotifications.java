@@ -156,8 +156,11 @@ final class ChangeNotifications {
             String datastore = change.textAt("datastore");
             boolean isOwn = !main.id().isEmpty() && main.id().equals(change.textAt("changed-by", "session-id"));
             if (!isOwn && (datastore.isEmpty() || datastore.equals("running"))) {
-                listener.changed(Authors.of(
-                        change.textAt("changed-by", "username"), change.textAt("changed-by", "source-host")));
+                String user = change.textAt("changed-by", "username");
+                if (!user.isEmpty()) {
+                    listener.edited();
+                }
+                listener.changed(Authors.of(user, change.textAt("changed-by", "source-host")));
             }
         }
     }

@@ -102,8 +102,6 @@ final class Datastores {
                 session.run("<commit/>");
             }
             locks.setDirty(false);
-
-            save();
         } catch (RpcException e) {
             boolean isAtomic = usesCandidate || session.has("rollback-on-error");
             throw refusal(e, isSent && (e.isPartial() || !isAtomic));
@@ -238,10 +236,7 @@ final class Datastores {
             if (System.nanoTime() - end > 0) {
                 throw new IOException("the device's time for the confirmation was over");
             }
-            if (within == null) {
-                save();
-            }
-        } catch (IOException | RpcException | BackendRefusedException | BackendUnavailableException e) {
+        } catch (IOException | RpcException | BackendUnavailableException e) {
             session.end("the confirmed commit was not completed: " + e.getMessage());
             throw new BackendUnavailableException(session.problem());
         } finally {
@@ -274,22 +269,24 @@ final class Datastores {
 
     Backend.Saving saving() {
         if (profile.needsSave(session)) {
-            return saves() ? Backend.Saving.AFTER_SET : Backend.Saving.OFF;
+            return saves() ? Backend.Saving.BY_SERVER : Backend.Saving.OFF;
         }
         return profile.savesByItself() ? Backend.Saving.BY_DEVICE : Backend.Saving.UNKNOWN;
     }
 
-    private void save() throws IOException, BackendRefusedException, BackendUnavailableException {
+    void save() throws BackendRefusedException, BackendUnavailableException {
+        turn.lock();
         try {
-            if (saves()) {
-                profile.save(session);
+            if (expiry != null) {
+                throw BackendUnavailableException.unfinished("the device waits for the confirmation of a commit");
             }
+            profile.save(session);
         } catch (RpcException e) {
-            String reason = "the change is in the running datastore, but was not saved to startup: " + e.getMessage();
-            if (e.isBusy()) {
-                throw BackendUnavailableException.unfinished(reason);
-            }
-            throw BackendRefusedException.partial(reason);
+            throw refusal(e, false);
+        } catch (IOException e) {
+            throw new BackendUnavailableException(String.valueOf(e.getMessage()));
+        } finally {
+            turn.unlock();
         }
     }
 

@@ -101,6 +101,11 @@ final class NetconfBackend implements Backend {
     }
 
     @Override
+    public void save(long term) throws BackendRefusedException, BackendUnavailableException {
+        connection.require().datastores().save();
+    }
+
+    @Override
     public Startup compareStartup() {
         try {
             return compareStartup(connection.reader());

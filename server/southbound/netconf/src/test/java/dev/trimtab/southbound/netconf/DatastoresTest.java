@@ -37,10 +37,9 @@ class DatastoresTest {
 
     @Test
     void usesWhatTheDeviceOffers() throws Exception {
-        change(device.answers(OK, OK, OK, OK, OK, OK), LEADER);
+        change(device.answers(OK, OK, OK, OK, OK), LEADER);
 
-        assertThat(device.operations())
-                .containsExactly("lock", "edit-config", "validate", "commit", "copy-config", "unlock");
+        assertThat(device.operations()).containsExactly("lock", "edit-config", "validate", "commit", "unlock");
     }
 
     @Test

@@ -44,7 +44,7 @@ public final class BackendAlarms implements AlarmSource {
             "backend-not-verified", "Check that the server may read the backend, and that both have the same model.");
     private static final AlarmType NOT_SAVED = new AlarmType(
             "backend-not-saved",
-            "Check the login's rights and the device's storage. The server tries again every minute.");
+            "If somebody has edited the device, save it when their edit may stay. Otherwise check the login's rights and the device's storage; the server tries again every minute.");
     private static final AlarmType BEHIND = new AlarmType("backend-behind", "Look at what the backend is waiting for.");
     private static final AlarmType LEFT_BEHIND = new AlarmType(
             "objects-left-behind",
@@ -341,7 +341,7 @@ public final class BackendAlarms implements AlarmSource {
 
         private void checkSaved(boolean isConnected) {
             String cause = state.text("unsaved-cause");
-            if (cause.equals(UnsavedCause.FAILED.word())) {
+            if (cause.equals(UnsavedCause.FAILED.word()) || cause.equals(UnsavedCause.WITHHELD.word())) {
                 findings.raise(
                         finding(NOT_SAVED, Severity.MINOR, "would lose changes at a restart", state.text("unsaved")));
             } else if (!isConnected || cause.equals(UnsavedCause.WAITING.word())) {

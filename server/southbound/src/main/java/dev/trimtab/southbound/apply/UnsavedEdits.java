@@ -1,0 +1,113 @@
+package dev.trimtab.southbound.apply;
+
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.model.Path;
+import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.drift.Drift;
+import dev.trimtab.southbound.plan.Plan;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * What is known of the edits that others have made at a device since its last save: its events, and its drift. Thread-safe; no call blocks.
+ * Source: ADR 171.
+ */
+public final class UnsavedEdits {
+    /** For so long, a streamed value at a place that we have written may be our own. */
+    private static final Duration ECHO = Duration.ofMinutes(2);
+
+    private static final int WRITES_MAX = 16;
+
+    private final InstantSource clock;
+    private final Supplier<Optional<Drift>> lastComparison;
+    private final Deque<Write> writes = new ArrayDeque<>(0);
+
+    /** The drift that has been saved or overwritten, and that no comparison has seen go yet. */
+    private final Set<Edit> settled = new HashSet<>();
+
+    private List<Edit> drift = List.of();
+    private Instant compared = Instant.MIN;
+    private long announced;
+    private long saved;
+
+    private record Write(Instant time, List<Path> places) {}
+
+    /** The knowledge at one moment. */
+    record Seen(long announced, List<Edit> drift) {}
+
+    public UnsavedEdits(InstantSource clock, Supplier<Optional<Drift>> lastComparison) {
+        this.clock = clock;
+        this.lastComparison = lastComparison;
+    }
+
+    /** The device has announced an edit of somebody else. */
+    public synchronized void announce() {
+        announced++;
+    }
+
+    /** The device streams a value that is not configured. That may be one which our own change has restored. */
+    public synchronized void streamed(Path node) {
+        Instant since = clock.instant().minus(ECHO);
+        writes.removeIf(write -> write.time().isBefore(since));
+        if (writes.stream().flatMap(write -> write.places().stream()).noneMatch(place -> Nodes.overlap(place, node))) {
+            announced++;
+        }
+    }
+
+    /** Takes the differences that a comparison has found. A device that has lost most of its values was reset, and not edited. */
+    synchronized void compared(Instant time, List<Edit> differences, boolean hasLostMost) {
+        if (time.isAfter(compared)) {
+            compared = time;
+            drift = hasLostMost ? List.of() : differences;
+            settled.retainAll(Set.copyOf(drift));
+        }
+    }
+
+    /** Takes the result of the loop's last comparison, unless it has none. */
+    void refresh() {
+        lastComparison.get().ifPresent(found -> compared(found.checked(), found.edits(), found.hasLostMost()));
+    }
+
+    void writing(Plan plan) {
+        refresh();
+        synchronized (this) {
+            drift.stream().filter(edit -> plan.writes(edit.path())).forEach(settled::add);
+            if (writes.size() == WRITES_MAX) {
+                writes.removeFirst();
+            }
+            writes.addLast(new Write(clock.instant(), plan.places()));
+        }
+    }
+
+    synchronized boolean areAnnounced() {
+        return announced > saved;
+    }
+
+    boolean exist() {
+        refresh();
+        synchronized (this) {
+            return areAnnounced() || !settled.containsAll(drift);
+        }
+    }
+
+    Seen seen() {
+        refresh();
+        synchronized (this) {
+            return new Seen(announced, drift);
+        }
+    }
+
+    /** The device's startup configuration has the edits that were known before it was written or read. */
+    synchronized void saved(Seen before) {
+        saved = before.announced();
+        settled.addAll(before.drift());
+    }
+}
