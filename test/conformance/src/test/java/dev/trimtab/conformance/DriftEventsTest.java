@@ -63,7 +63,7 @@ class DriftEventsTest {
         rename("experiment");
         awaitState("drifted");
 
-        JsonNode change = target.apply("PUT", "/clock", "{'zone':'UTC'}");
+        JsonNode change = setZone("UTC");
 
         assertThat(change.toString()).contains("applied", "somebody else has edited", target.name() + "]/save");
         assertThat(device.read("startup", "//host-name | //zone")).doesNotContain("experiment", "UTC");
@@ -71,13 +71,13 @@ class DriftEventsTest {
 
         target.send("POST", "/system/v1.0.x/system/system/targets/target/" + target.name() + "/save", "{}");
         assertThat(device.read("startup", "//host-name | //zone")).contains("experiment", "UTC");
-        target.apply("PUT", "/clock", "{'zone':'CET'}");
+        setZone("CET");
         assertThat(device.read("startup", "//zone")).containsExactly("CET");
 
         rename("kept");
         target.awaitWords(target.entry() + "/drift", "kept");
         device.ask("<copy-config><target><startup/></target><source><running/></source></copy-config>");
-        target.apply("PUT", "/clock", "{'zone':'EET'}");
+        setZone("EET");
         assertThat(device.read("startup", "//zone")).containsExactly("EET");
     }
 
@@ -222,6 +222,12 @@ class DriftEventsTest {
     private void manage(String settings, Habit... habits) throws IOException {
         start(settings, habits);
         target.apply("PUT", "/configuration", "{'host-name':'a'}");
+    }
+
+    /** Waits for the device's answer, whether or not it has drifted. */
+    private JsonNode setZone(String zone) {
+        return clients.rest("PUT", target.url("/clock"), "{\"zone\":\"" + zone + "\"}", "wait=60")
+                .body();
     }
 
     private void rename(String name) {

@@ -159,6 +159,9 @@ final class ComparisonSteps {
      * correction. The policy's own correction leads to no comparison: a backend that keeps its value would be corrected without end.
      */
     void confirmed(Plan plan, Verdict verdict) {
+        if (verdict instanceof Verdict.Proof) {
+            emptiness = Emptiness.DRIFT; // it has its configuration, whatever an outage may have done
+        }
         if (plan.restoration().hasImport()
                 || Verdict.leavesDrift(plan)
                 || verdict.equals(new Verdict.Doubt(Verdict.ROLLED_BACK))) {

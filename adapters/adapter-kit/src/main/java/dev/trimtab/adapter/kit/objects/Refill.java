@@ -32,10 +32,14 @@ final class Refill {
     private record Sight(int kinds, Optional<String> run, boolean wasAway) {
         static final Sight FIRST = new Sight(1, Optional.empty(), false);
 
+        /** The system will have every kind that it accepts until the next look. */
+        static final Sight NOTHING_SENT = new Sight(Integer.MAX_VALUE, Optional.empty(), false);
+
         /** Whether a restart explains that nothing is left. People delete one kind after the other. */
-        boolean meansRestart(Optional<String> now) {
+        boolean meansRestart(int kindsSent, Optional<String> now) {
+            int lost = Math.min(kinds, kindsSent);
             boolean isNewRun = run.isPresent() && now.isPresent() && !run.equals(now);
-            return kinds > 1 || (kinds == 1 && (wasAway || isNewRun));
+            return lost > 1 || (lost == 1 && (wasAway || isNewRun));
         }
     }
 
@@ -49,8 +53,12 @@ final class Refill {
 
     /** Reads a few objects. A failure is only noted: the check or the change that follows reports it. */
     void look(TargetId target) {
-        if (drift.corrects(target) || !ledgers.of(target).hasReadable(system)) {
+        if (drift.corrects(target)) {
             sights.remove(target);
+            return;
+        }
+        if (!ledgers.of(target).hasReadable(system)) {
+            sights.put(target, Sight.NOTHING_SENT);
             return;
         }
         Sight last = sights.getOrDefault(target, Sight.FIRST);
@@ -66,7 +74,7 @@ final class Refill {
                 List<ObjectKey> sample = all.subList(0, Math.min(all.size(), Evidence.SAMPLE));
                 kinds += showsAny(target, List.of(all.getFirst())) || showsAny(target, sample) ? 1 : 0;
             }
-            if (kinds == 0 && last.meansRestart(run)) {
+            if (kinds == 0 && last.meansRestart(keys.size(), run)) {
                 recognizer.verify(target, system, List.of());
                 markIfEmpty(target, keys.values().stream().flatMap(List::stream).toList());
             }

@@ -132,16 +132,28 @@ class DatastoresTest {
     }
 
     @Test
-    void failedSaveAndRefusalWithoutRollbackArePartial() {
-        String failed = error("operation-failed", "");
-        for (ScriptedDevice one : List.of(
-                device.answers(OK, OK, OK, OK, failed, OK),
-                new ScriptedDevice("base:1.0", "capability:writable-running:1.0").answers(OK, failed, OK))) {
-            assertThatThrownBy(() -> change(one, LEADER))
-                    .isInstanceOfSatisfying(
-                            BackendRefusedException.class,
-                            e -> assertThat(e.isPartial()).isTrue());
-        }
+    void refusalWithoutRollbackIsPartial() {
+        ScriptedDevice plain = new ScriptedDevice("base:1.0", "capability:writable-running:1.0")
+                .answers(OK, error("operation-failed", ""), OK);
+
+        assertThatThrownBy(() -> change(plain, LEADER))
+                .isInstanceOfSatisfying(
+                        BackendRefusedException.class,
+                        e -> assertThat(e.isPartial()).isTrue());
+    }
+
+    @Test
+    void saveIsOneCopyAndTellsItsFailure() throws Exception {
+        var datastores = new Datastores(
+                device.answers(OK, error("operation-failed", "")).open(),
+                NetconfSettings.of("standard", _ -> Optional.empty()),
+                LEADER,
+                new LostSession.Earlier(List.of()));
+
+        datastores.save();
+
+        assertThat(device.operations()).containsExactly("copy-config");
+        assertThatThrownBy(datastores::save).isInstanceOf(BackendRefusedException.class);
     }
 
     @ParameterizedTest
