@@ -5,6 +5,13 @@ import static dev.trimtab.core.transaction.TestServer.update;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.trimtab.core.command.RollbackCommand;
+import dev.trimtab.southbound.service.BackendService;
+import dev.trimtab.core.command.Consent;
+import dev.trimtab.core.command.ConsentRequiredException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import dev.trimtab.southbound.service.BackendCorrections;
+import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.PathRule;
 import dev.trimtab.core.authz.PolicyDecision;
@@ -42,7 +49,9 @@ class DestructiveChangeTest {
     private static final Principal BLIND = new Principal("blind", Set.of(), "password");
     private static final Operation DELETE_PEN = new Operation.Delete(SHOP, Path.parse("/item[name=pen]"));
 
-    private final TestServer server = new TestServer(TestModels.all(), Plugins.NONE, DestructiveChangeTest::rights);
+    private static final Consent DELETE = Consent.of(DestructiveEffect.Kind.DELETE);
+
+ private final TestServer server = new TestServer(TestModels.all(), Plugins.NONE, DestructiveChangeTest::rights);
     private final List<FakeBackend> backends = new CopyOnWriteArrayList<>();
     private final Southbound southbound =
             new Southbound(server.store(), server.targets(), this::connect, Clock.systemUTC(), "server-1");
@@ -128,9 +137,9 @@ class DestructiveChangeTest {
     void onlyAnUndoIsMarkedAsOne() {
         long index = server.commit(update(SHOP, "/item[name=ink]/price", "1")).index();
         awaitApplied(2);
-        server.service().rollbacks().rollBack(ADMIN, index, "", false);
+        undo(index);
         awaitApplied(3);
-        server.commit(DELETE_PEN);
+        commit(DELETE_PEN, DELETE);
         awaitApplied(4);
 
         assertThat(backend().changes().reversed().stream().limit(3).map(BackendChange::marks))
@@ -144,10 +153,10 @@ class DestructiveChangeTest {
         CommitResult ink = server.commit(update(SHOP, "/item[name=ink]/price", "1"));
         southbound.awaitResults(ink.index(), ink.revisions(), Duration.ofMinutes(1));
         backend().failNext(new BackendRefusedException("no ink"));
-        CommitResult pen = server.commit(DELETE_PEN);
+        CommitResult pen = commit(DELETE_PEN, DELETE);
         southbound.awaitResults(pen.index(), pen.revisions(), Duration.ofMinutes(1));
 
-        server.service().rollbacks().rollBack(ADMIN, ink.index(), "", false);
+        undo(ink.index());
 
         awaitApplied(4);
         assertThat(Objects.requireNonNull(backend().changes().getLast().marks()).deleted())
@@ -156,7 +165,7 @@ class DestructiveChangeTest {
 
     @Test
     void effectAtAHiddenPlaceIsToldWithoutItsName() {
-        CommitResult result = server.service().commit(new Command(BLIND, List.of(DELETE_PEN)));
+        CommitResult result = server.service().commit(new Command(BLIND, List.of(DELETE_PEN)).allowing(DELETE));
 
         assertThat(result.effects())
                 .singleElement()
@@ -165,9 +174,83 @@ class DestructiveChangeTest {
                 .doesNotContain("pen", "till");
     }
 
+    @Test
+    void deletionWithoutConsentIsRefusedAndOneWithConsentIsStoredWithIt() {
+        assertThatThrownBy(() -> commit(DELETE_PEN, Consent.of(DestructiveEffect.Kind.UNINSTALL)))
+                .isInstanceOf(ConsentRequiredException.class)
+                .hasMessageContaining("deletes /item[name=pen] (delete)")
+                .hasMessageEndingWith("set allow-effects to uninstall,delete");
+        assertThat(state("intended-revision")).isEqualTo("\"1\"");
+
+        CommitResult result = commit(DELETE_PEN, DELETE);
+
+        assertThat(Objects.requireNonNull(result.targets().get(SHOP)).lineage().consent()).isEqualTo(DELETE);
+        awaitApplied(2);
+    }
+
+    @Test
+    void refusalTellsNoHiddenPlaceButTheKindToAllow() {
+        assertThatThrownBy(() -> server.service().commit(new Command(BLIND, List.of(DELETE_PEN))))
+                .hasMessageContaining("may not read (delete)")
+                .hasMessageNotContainingAny("pen", "till");
+    }
+
+    @Test
+    void deletionWhileTheAdapterIsAwayIsHeldBackUntilACorrectionAcceptsIt() {
+        deleteWhileAway(Consent.NONE);
+        await().until(() -> state("last-error").contains("trimtab drift shop --correct --allow-effects delete"));
+        assertThat(state("sync")).isEqualTo("\"refused\"");
+        assertThatThrownBy(() -> correct(Consent.NONE)).isInstanceOf(ConsentRequiredException.class);
+        assertThat(state("applied-revision")).isEqualTo("\"1\"");
+
+        correct(DELETE);
+
+        awaitApplied(2);
+    }
+
+    @Test
+    void undoOfADeletionThatIsHeldBackLetsDeliveryGoOn() {
+        long index = deleteWhileAway(Consent.NONE);
+        await().until(() -> state("last-error").contains("held back"));
+        int sent = backend().changes().size();
+
+        undo(index);
+
+        awaitApplied(3);
+        assertThat(backend().told().subList(sent, backend().told().size())).allMatch(change -> !change.startsWith("-") && (!change.startsWith("+/ ") || change.contains("pen")));
+    }
+
+    @Test
+    void deletionWithConsentIsDeliveredWhenTheAdapterIsBack() {
+        deleteWhileAway(DELETE);
+
+        awaitApplied(2);
+    }
+
+    private long deleteWhileAway(Consent consent) {
+        backend().connect(0);
+        await().until(() -> state("sync").equals("\"unreachable\""));
+        long index = commit(DELETE_PEN, consent).index();
+        backend().connect(2);
+        return index;
+    }
+
+    private void correct(Consent consent) {
+        new BackendService(southbound, new ReadService(server.targets(), DestructiveChangeTest::rights), server.service()).corrections()
+                .correct(ADMIN, SHOP, new BackendCorrections.Request("", false, BackendCorrections.Access.UNDECIDED, true, false, "", consent));
+    }
+
+    private CommitResult commit(Operation operation, Consent consent) {
+        return server.service().commit(new Command(ADMIN, List.of(operation)).allowing(consent));
+    }
+
+    private void undo(long index) {
+        server.service().rollbacks().rollBack(new RollbackCommand(ADMIN, index, "", "", false).allowing(DELETE), () -> false);
+    }
+
     private CommitResult unconfirmed(Operation operation) {
         return server.service()
-                .commit(new Command(ADMIN, List.of(operation))
+                .commit(new Command(ADMIN, List.of(operation)).allowing(DELETE)
                         .awaiting(new Confirmation("trial", Duration.ofHours(1))));
     }
 

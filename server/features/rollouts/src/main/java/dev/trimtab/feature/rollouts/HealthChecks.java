@@ -93,10 +93,12 @@ record HealthChecks(Kernel kernel, Subjects subjects) {
                         "it suspends a SIM card, which must never be undone automatically. Suspend the card in a change of its own");
             }
         });
-        if (!result.effects().isEmpty()) {
-            DestructiveEffect effect = result.effects().getFirst();
-            throw refusal("an undo could not repair its effect at " + effect.target() + ": " + effect.text());
-        }
+        result.effects().stream()
+                .filter(effect -> effect.kind() != DestructiveEffect.Kind.OVERWRITE) // the undo gives that value back
+                .findFirst()
+                .ifPresent(effect -> {
+                    throw refusal("an undo could not repair its effect at " + effect.target() + ": " + effect.text());
+                });
     }
 
     private Subject subject(Principal reader, Order order) {
