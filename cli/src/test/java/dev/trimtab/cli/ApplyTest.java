@@ -176,7 +176,10 @@ class ApplyTest {
             assertThat(run.code()).isEqualTo(1);
         }
         assertThat(apply(place, "one.yaml", "--dry-run")).isEqualTo(new CommandRun(0, DIFFERENCE, ""));
-        assertThat(apply(place, "one.yaml", "-o", "json").err()).contains("give --yes or --dry-run");
+        CommandRun forPrograms = apply(place.withInput(""), "one.yaml", "-o", "json");
+        assertThat(forPrograms.err()).startsWith(DIFFERENCE).contains("nothing was changed");
+        assertThat(forPrograms.out()).isEmpty();
+        assertThat(forPrograms.code()).isEqualTo(1);
         assertThat(server.lines()).doesNotContain(COMMIT);
     }
 

@@ -133,6 +133,16 @@ public class Arguments {
         return orElse(add(named(spelling, description, List.class).auxiliaryTypes(String.class)), List.of());
     }
 
+    /** An option that takes words with commas between them, and may be repeated. The shell completes the {@code known} ones. */
+    protected Supplier<List<String>> wordsOption(String spelling, String description, List<String> known) {
+        return orElse(
+                add(named(spelling, description, List.class)
+                        .auxiliaryTypes(String.class)
+                        .splitRegex(",")
+                        .completionCandidates(known)),
+                List.of());
+    }
+
     public Supplier<String> requiredOption(String spelling, String description) {
         return required(add(named(spelling, description, String.class).required(true)));
     }

@@ -16,10 +16,13 @@ import java.util.function.Supplier;
 /** {@code --allow-effects}, together with the effects that a person has agreed to during one command. */
 public final class ConsentOption extends Arguments {
     static final String NAME = "allow-effects";
+    private static final List<String> KINDS =
+            List.of("uninstall", "delete", "replace", "interrupt", "overwrite", "replace-keys", "resume", "take-over");
 
-    private final Supplier<List<String>> given = repeatedOption(
+    private final Supplier<List<String>> given = wordsOption(
             "--" + NAME + " KINDS",
-            "allows these kinds of destructive effects, with commas between them: uninstall, delete, replace, interrupt, overwrite, replace-keys, resume, take-over");
+            "allows these kinds of destructive effects, with commas between them: " + String.join(", ", KINDS),
+            KINDS);
     private final Set<String> agreed = new LinkedHashSet<>();
     private boolean hasPreview;
 
@@ -41,7 +44,8 @@ public final class ConsentOption extends Arguments {
 
     /** Whether the option allows each of these effects already, so that nobody has to be asked. */
     boolean allowsAll(List<String> kinds) {
-        return List.of(text().split(",", -1)).containsAll(kinds);
+        return kinds.stream()
+                .allMatch(kind -> kind.equals("unknown") || given.get().contains(kind));
     }
 
     public boolean isGiven() {

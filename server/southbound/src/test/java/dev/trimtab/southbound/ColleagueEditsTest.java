@@ -4,10 +4,12 @@ import static dev.trimtab.southbound.ConfiguredRouter.PORT;
 import static dev.trimtab.southbound.ConfiguredRouter.update;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.ConsentRequiredException;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.TargetChange;
@@ -36,6 +38,47 @@ class ColleagueEditsTest {
     @AfterEach
     void close() {
         router.close();
+    }
+
+    @Test
+    void knownDriftRefusesAChangeOfThatValueAlone() {
+        router.importAll();
+        router.device().configure(PORT + "/mtu", "1400");
+        assertThat(router.drift()).containsExactly(PORT + "/mtu");
+
+        assertThatThrownBy(() -> router.set(PORT + "/mtu", "9000"))
+                .isInstanceOf(ConsentRequiredException.class)
+                .hasMessageContaining("overwrites " + PORT + "/mtu, which somebody has set to 1400");
+        assertThatThrownBy(() -> router.server.commit(ConfiguredRouter.delete(PORT)))
+                .isInstanceOf(ConsentRequiredException.class);
+        assertThat(router.set(PORT + "/text", "'uplink'").effects()).isEmpty();
+        assertThat(router.device().at(PORT + "/mtu")).isEqualTo("1400");
+    }
+
+    @Test
+    void allowedOverwriteIsUndoneToTheColleaguesValue() {
+        router.importAll();
+        router.device().configure(PORT + "/mtu", "1400");
+        assertThat(router.drift()).isNotEmpty();
+
+        var change = router.delivered(
+                router.server.commitAllowing(DestructiveEffect.Kind.OVERWRITE, update(PORT + "/mtu", "9000")));
+
+        assertThat(router.device().at(PORT + "/mtu")).isEqualTo("9000");
+        router.undo(change);
+        assertThat(router.device().at(PORT + "/mtu")).isEqualTo("1400");
+    }
+
+    @Test
+    void changeToTheColleaguesValueNeedsNoConsentAndNeitherDoLaterOnes() {
+        router.importAll();
+        router.device().configure(PORT + "/mtu", "1400");
+        assertThat(router.drift()).isNotEmpty();
+
+        for (String mtu : List.of("1400", "1500", "9000")) {
+            assertThat(router.set(PORT + "/mtu", mtu).effects()).isEmpty();
+            assertThat(router.device().at(PORT + "/mtu")).isEqualTo(mtu);
+        }
     }
 
     @Test

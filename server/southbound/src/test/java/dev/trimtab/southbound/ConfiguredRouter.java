@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.TargetResult;
@@ -182,7 +183,9 @@ final class ConfiguredRouter implements AutoCloseable {
     }
 
     void setting(String leaf, String value) {
-        server.commit(TestServer.update(TargetId.SYSTEM, ENTRY + "/connection/" + leaf, json(value)));
+        server.commitAllowing(
+                DestructiveEffect.Kind.DELETE,
+                TestServer.update(TargetId.SYSTEM, ENTRY + "/connection/" + leaf, json(value)));
     }
 
     static Operation update(String path, String value) {

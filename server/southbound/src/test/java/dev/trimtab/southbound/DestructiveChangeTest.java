@@ -3,15 +3,9 @@ package dev.trimtab.southbound;
 import static dev.trimtab.core.transaction.TestServer.ADMIN;
 import static dev.trimtab.core.transaction.TestServer.update;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.trimtab.core.command.RollbackCommand;
-import dev.trimtab.southbound.service.BackendService;
-import dev.trimtab.core.command.Consent;
-import dev.trimtab.core.command.ConsentRequiredException;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import dev.trimtab.southbound.service.BackendCorrections;
-import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.PathRule;
 import dev.trimtab.core.authz.PolicyDecision;
@@ -19,9 +13,13 @@ import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Confirmation;
+import dev.trimtab.core.command.Consent;
+import dev.trimtab.core.command.ConsentRequiredException;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.command.RollbackCommand;
 import dev.trimtab.core.port.plugin.Plugins;
+import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.runtime.controller.Supervisor;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.transaction.TestModels;
@@ -33,6 +31,8 @@ import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendChange;
 import dev.trimtab.southbound.backend.BackendRefusedException;
+import dev.trimtab.southbound.service.BackendCorrections;
+import dev.trimtab.southbound.service.BackendService;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -51,7 +51,7 @@ class DestructiveChangeTest {
 
     private static final Consent DELETE = Consent.of(DestructiveEffect.Kind.DELETE);
 
- private final TestServer server = new TestServer(TestModels.all(), Plugins.NONE, DestructiveChangeTest::rights);
+    private final TestServer server = new TestServer(TestModels.all(), Plugins.NONE, DestructiveChangeTest::rights);
     private final List<FakeBackend> backends = new CopyOnWriteArrayList<>();
     private final Southbound southbound =
             new Southbound(server.store(), server.targets(), this::connect, Clock.systemUTC(), "server-1");
@@ -184,7 +184,8 @@ class DestructiveChangeTest {
 
         CommitResult result = commit(DELETE_PEN, DELETE);
 
-        assertThat(Objects.requireNonNull(result.targets().get(SHOP)).lineage().consent()).isEqualTo(DELETE);
+        assertThat(Objects.requireNonNull(result.targets().get(SHOP)).lineage().consent())
+                .isEqualTo(DELETE);
         awaitApplied(2);
     }
 
@@ -217,7 +218,8 @@ class DestructiveChangeTest {
         undo(index);
 
         awaitApplied(3);
-        assertThat(backend().told().subList(sent, backend().told().size())).allMatch(change -> !change.startsWith("-") && (!change.startsWith("+/ ") || change.contains("pen")));
+        assertThat(backend().told().subList(sent, backend().told().size()))
+                .allMatch(change -> !change.startsWith("-") && (!change.startsWith("+/ ") || change.contains("pen")));
     }
 
     @Test
@@ -236,8 +238,14 @@ class DestructiveChangeTest {
     }
 
     private void correct(Consent consent) {
-        new BackendService(southbound, new ReadService(server.targets(), DestructiveChangeTest::rights), server.service()).corrections()
-                .correct(ADMIN, SHOP, new BackendCorrections.Request("", false, BackendCorrections.Access.UNDECIDED, true, false, "", consent));
+        new BackendService(
+                        southbound, new ReadService(server.targets(), DestructiveChangeTest::rights), server.service())
+                .corrections()
+                .correct(
+                        ADMIN,
+                        SHOP,
+                        new BackendCorrections.Request(
+                                "", false, BackendCorrections.Access.UNDECIDED, true, false, "", consent));
     }
 
     private CommitResult commit(Operation operation, Consent consent) {
@@ -245,12 +253,15 @@ class DestructiveChangeTest {
     }
 
     private void undo(long index) {
-        server.service().rollbacks().rollBack(new RollbackCommand(ADMIN, index, "", "", false).allowing(DELETE), () -> false);
+        server.service()
+                .rollbacks()
+                .rollBack(new RollbackCommand(ADMIN, index, "", "", false).allowing(DELETE), () -> false);
     }
 
     private CommitResult unconfirmed(Operation operation) {
         return server.service()
-                .commit(new Command(ADMIN, List.of(operation)).allowing(DELETE)
+                .commit(new Command(ADMIN, List.of(operation))
+                        .allowing(DELETE)
                         .awaiting(new Confirmation("trial", Duration.ofHours(1))));
     }
 

@@ -12,6 +12,7 @@ import static org.awaitility.Awaitility.await;
 import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.RollbackCommand;
@@ -410,7 +411,12 @@ class UndoTest {
         router.importAll();
         router.device().configure(PORT + "/mtu", "1400");
         assertThat(router.drift()).containsExactly(PORT + "/mtu");
-        assertThat(router.result(router.undo(router.set(PORT + "/mtu", "9000"))).message())
+        assertThatThrownBy(() -> router.set(PORT + "/mtu", "9000"))
+                .hasMessageContaining("/net/port[name=(secret)]/mtu")
+                .hasMessageNotContaining("mgmt");
+        CommitResult overwriting = router.delivered(
+                router.server.commitAllowing(DestructiveEffect.Kind.OVERWRITE, update(PORT + "/mtu", "9000")));
+        assertThat(router.result(router.undo(overwriting)).message())
                 .contains("/net/port[name=(secret)]/mtu")
                 .doesNotContain("mgmt");
     }

@@ -11,6 +11,7 @@ import dev.trimtab.core.command.DestructiveEffect.Kind;
 import dev.trimtab.core.log.Codec;
 import dev.trimtab.core.log.RecordStore;
 import dev.trimtab.core.log.Table;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -22,6 +23,8 @@ import java.util.function.Function;
  */
 final class EarlierWorkflows implements AdmissionCheck {
     static final Consent CONSENT = Consent.of(Kind.UNINSTALL, Kind.DELETE, Kind.REPLACE, Kind.INTERRUPT);
+
+    private static final Path WORKFLOWS = Workflow.LIST.parent();
 
     private final Table<List<String>> stored;
     private final Definitions definitions;
@@ -58,7 +61,7 @@ final class EarlierWorkflows implements AdmissionCheck {
         boolean isFirst = system != null
                 && !write.command().dryRun()
                 && system.edits().stream()
-                        .anyMatch(edit -> edit.path().contains(Workflow.LIST) || Workflow.LIST.contains(edit.path()))
+                        .anyMatch(edit -> edit.path().contains(WORKFLOWS) || WORKFLOWS.contains(edit.path()))
                 && stored.find(Table.ONLY).isEmpty();
         return isFirst ? new Verdict.Allow(List.of(stored.creation(Table.ONLY, configured()))) : Verdict.ALLOW;
     }

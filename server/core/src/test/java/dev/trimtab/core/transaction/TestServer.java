@@ -7,6 +7,8 @@ import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.Consent;
+import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.commit.TransactionSettings;
 import dev.trimtab.core.feed.ChangeFeed;
@@ -211,6 +213,11 @@ public final class TestServer implements AutoCloseable {
     /** A change by {@link #ADMIN}. */
     public CommitResult commit(Operation... operations) {
         return service.commit(new Command(ADMIN, List.of(operations)));
+    }
+
+    /** Commits with the consent to one kind of effect. */
+    public CommitResult commitAllowing(DestructiveEffect.Kind kind, Operation... operations) {
+        return service.commit(new Command(ADMIN, List.of(operations)).allowing(Consent.of(kind)));
     }
 
     /** Merges JSON, whose names need no module. */

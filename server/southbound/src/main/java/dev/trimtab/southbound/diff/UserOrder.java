@@ -41,6 +41,16 @@ public final class UserOrder {
         return !kept.equals(now.subList(0, kept.size()));
     }
 
+    /** Whether the entries that both configurations have are in another order. */
+    public static boolean movesEntries(TargetSnapshot before, TargetSnapshot after, Path list) {
+        List<Path> was = entries(before, list);
+        List<Path> now = entries(after, list);
+        return !was.stream()
+                .filter(Set.copyOf(now)::contains)
+                .toList()
+                .equals(now.stream().filter(Set.copyOf(was)::contains).toList());
+    }
+
     /** Whether entries were added or moved. */
     public static boolean placesEntries(TargetSnapshot before, TargetSnapshot after, Path list) {
         List<Path> now = entries(after, list);

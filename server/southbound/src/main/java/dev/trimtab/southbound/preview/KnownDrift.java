@@ -42,16 +42,21 @@ record KnownDrift(BackendController backend, Drift drift) {
                         drift.unfit().stream())
                 .filter(edit -> !lineage.merged().contains(edit.path()))
                 .flatMap(edit -> Nodes.instance(before.model(), edit.path())
-                        .filter(at -> overwrites(edit, at, before, after))
+                        .filter(at -> !isNeverSent(edit, at) && overwrites(edit, at, before, after))
                         .map(at -> effect(edit, at, before))
                         .stream())
                 .toList();
     }
 
+    /** Delivery writes nothing into an entry that somebody has deleted at a device. */
+    private boolean isNeverSent(Edit difference, Instance at) {
+        return difference.before() == null && at.isEntry() && backend.isDevice();
+    }
+
     /** A change to the value that the backend has already overwrites nothing. */
     private static boolean overwrites(Edit difference, Instance at, TargetSnapshot before, TargetSnapshot after) {
         if (UserOrder.isList(at)) {
-            return UserOrder.differs(before, after, at.path());
+            return UserOrder.movesEntries(before, after, at.path());
         }
         return !UserOrder.isSame(
                         before.read(at.id()).orElse(null), after.read(at.id()).orElse(null))

@@ -3,6 +3,7 @@ package dev.trimtab.feature.services;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.Consent;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.target.TargetSnapshot;
@@ -28,7 +29,9 @@ final class HiddenEffectsTest {
                                     .effects(
                                             Lab.ALICE,
                                             lab.transactions.previews().preview(delete)),
-                            lab.transactions.commit(delete).effects()))
+                            lab.transactions
+                                    .commit(delete.allowing(Consent.of(DestructiveEffect.Kind.DELETE)))
+                                    .effects()))
                     .allSatisfy(effects -> assertThat(effects)
                             .singleElement()
                             .asString()
