@@ -16,6 +16,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Refuses one change that a core would accept and then not enforce. It judges by what the core has, so it also sees other targets and
@@ -43,16 +44,19 @@ final class CoreCheck {
         this.acceptedGroups = objects.accepted(core, Kinds.DEVICE_GROUP);
     }
 
-    /** Asks the core only if a slice or the members of a group change. */
+    /** Asks the core only if a slice, or the members or the pool of a group change. */
     void run() throws BackendException {
         boolean gainsMembers = puts(Kinds.DEVICE_GROUP).stream()
                 .anyMatch(group -> !gained(group, acceptedGroups).isEmpty());
-        if (!gainsMembers && puts(Kinds.NETWORK_SLICE).isEmpty()) {
+        if (!gainsMembers
+                && puts(Kinds.NETWORK_SLICE).isEmpty()
+                && puts(Kinds.DEVICE_GROUP).stream().noneMatch(this::hasOtherPool)) {
             return;
         }
         Map<String, JsonNode> held = objects.all(core, Kinds.NETWORK_SLICE, Map.of());
         Map<String, JsonNode> after = Bodies.after(Kinds.NETWORK_SLICE, held, puts, deletes);
         checkSlices(held, after);
+        checkPools(held, after);
         if (gainsMembers) {
             checkMembers(after.values());
         }
@@ -92,6 +96,46 @@ final class CoreCheck {
         if (hasNewRange || isWorse) {
             refuseRules(needed);
         }
+    }
+
+    private boolean hasOtherPool(WantedObject group) {
+        JsonNode was = acceptedGroups.getOrDefault(group.key().name(), NOTHING);
+        return Stream.of("ue-ip-pool", "dnn")
+                .anyMatch(member -> !Bodies.network(was, member).equals(Bodies.network(group.body(), member)));
+    }
+
+    private void checkPools(Map<String, JsonNode> held, Map<String, JsonNode> after) throws BackendException {
+        Map<String, JsonNode> groupsBefore = new HashMap<>(acceptedGroups);
+        for (JsonNode slice : held.values()) {
+            for (String name : Bodies.groups(slice)) {
+                if (!groupsBefore.containsKey(name) && SdCoreTranslation.isName(name)) {
+                    groupsBefore.put(
+                            name,
+                            objects.read(new ObjectKey(Kinds.DEVICE_GROUP, core, name))
+                                    .orElse(NOTHING));
+                }
+            }
+        }
+        Map<String, JsonNode> groups = Bodies.after(Kinds.DEVICE_GROUP, groupsBefore, puts, deletes);
+        Map<String, JsonNode> before = new HashMap<>(held);
+        before.putAll(acceptedSlices);
+        after.forEach((name, slice) -> puts.stream()
+                .filter(put -> put.key().kind().equals(Kinds.NETWORK_SLICE)
+                        ? put.key().name().equals(name)
+                        : put.key().kind().equals(Kinds.DEVICE_GROUP)
+                                && Bodies.groups(slice).contains(put.key().name())
+                                && hasOtherPool(put))
+                .findFirst()
+                .filter(_ -> after.entrySet().stream()
+                        .anyMatch(other -> OverlappingPools.meet(slice, other.getValue(), groups)
+                                && !OverlappingPools.meet(
+                                        before.getOrDefault(name, NOTHING),
+                                        before.getOrDefault(other.getKey(), NOTHING),
+                                        groupsBefore)))
+                .ifPresent(put -> refuse(
+                        put,
+                        "its subnet overlaps the pool of another slice or DNN, so two devices could get the same"
+                                + " address. Write a subnet of its own into each ip-domain")));
     }
 
     /** Names only what the change adds: the other rules of the user plane may be another enterprise's. */

@@ -14,10 +14,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Lists the subnets from which two devices can get the same address: the SMF counts through each pool by itself. Sites with user planes
- * of their own are separate networks, and may use the same addresses.
+ * of their own are separate networks, and may use the same addresses. {@link CoreCheck} lets no new overlap in.
  */
 final class OverlappingPools {
     private OverlappingPools() {}
@@ -27,9 +28,12 @@ final class OverlappingPools {
      * @param slice the root for that of another target
      */
     private record Pool(String name, String userPlane, IpPrefix subnet, Path slice, String domain) {
+        boolean overlaps(Pool other) {
+            return !name.equals(other.name) && (subnet.contains(other.subnet) || other.subnet.contains(subnet));
+        }
+
         boolean meets(Pool other) {
-            return !name.equals(other.name)
-                    && (subnet.contains(other.subnet) || other.subnet.contains(subnet))
+            return overlaps(other)
                     && (userPlane.equals(other.userPlane) || slice.parent().contains(other.slice));
         }
 
@@ -63,6 +67,17 @@ final class OverlappingPools {
                         "addresses that a device of another slice or DNN can have too",
                         "The subnet overlaps the pool of another slice or DNN, and the core gives out each pool by itself:"
                                 + " two devices can get the same address. Give each a subnet of its own."));
+    }
+
+    /** Whether two slices of a core have overlapping pools. A core knows a site by its name and cells, whatever its target. */
+    static boolean meet(JsonNode one, JsonNode other, Map<String, JsonNode> groups) {
+        boolean isOneNetwork = SharedInventory.upfName(one).equals(SharedInventory.upfName(other))
+                || Stream.of("/site-info/site-name", "/site-info/gNodeBs")
+                        .allMatch(member -> one.at(member).equals(other.at(member)));
+        Set<Pool> others = pools(other, Path.ROOT, groups);
+        return isOneNetwork
+                && pools(one, Path.ROOT, groups).stream()
+                        .anyMatch(pool -> others.stream().anyMatch(pool::overlaps));
     }
 
     private static Set<Pool> pools(JsonNode slice, Path origin, Map<String, JsonNode> groups) {

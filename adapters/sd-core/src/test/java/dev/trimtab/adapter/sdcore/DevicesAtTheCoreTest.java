@@ -338,28 +338,38 @@ class DevicesAtTheCoreTest extends PhoneFixture {
     }
 
     @Test
-    void poolsOfTwoSlicesThatOverlapAreListed() throws Exception {
+    void aNewOverlapOfTwoSlicesIsRefused() throws Exception {
+        apply(acme);
         acme.at("/ip-domain/1").put("subnet", "10.1.1.0/25");
+
+        assertRefused(acme, "overlaps the pool of another slice");
+        assertThat(attach(A).address()).isNotEqualTo(attach(B).address());
+    }
+
+    @Test
+    void anOverlapThatTheCoreHasAcceptedStaysAndIsListed() throws Exception {
+        acme.at("/ip-domain/1").put("subnet", "10.1.1.0/25");
+        storeUnchecked(acme);
+        acme.at("/slice/1").put("default-behavior", "DENY-ALL");
         apply(acme);
 
         assertThat(attach(A).address()).isEqualTo(attach(B).address());
         assertThat(listedPaths(acme))
-                .containsExactlyInAnyOrder(
+                .contains(
                         HALL + "/ip-domain[ip-domain-id=first]/subnet",
                         HALL + "/ip-domain[ip-domain-id=second]/subnet");
     }
 
     @Test
-    void aPoolThatOverlapsThatOfAnotherTargetIsListedIfTheyShareAUserPlane() throws Exception {
+    void aPoolThatOverlapsThatOfAnotherTargetIsRefusedIfTheyShareAUserPlane() throws Exception {
         apply(acme);
         other.at("/ip-domain/0").put("subnet", "10.1.0.0/16");
         apply(other);
         assertThat(listed(other)).isEmpty();
 
         other.at("/upf/0").put("address", "upf-hall");
-        apply(other);
-        assertThat(listedPaths(other)).containsExactly("/site[site-id=yard]/ip-domain[ip-domain-id=first]/subnet");
-        assertThat(listed(other).toString()).doesNotContain("hall", "10.1.1.");
+        assertRefused(other, "/site[site-id=yard]", "overlaps the pool");
+        assertThat(backend.preview(other.id, other.configuration()).toString()).doesNotContain("hall", "10.1.1.");
     }
 
     @Test
