@@ -80,9 +80,7 @@ final class Redactor {
     }
 
     private static List<String> secretsOf(ReleaseSpec release) {
-        return release.layers().stream()
-                .flatMap(layer -> layer.findValuesAsText("secret").stream())
-                .toList();
+        return release.layers().stream().flatMap(Values::secretsIn).toList();
     }
 
     /** A text as it is, after Helm's {@code urlquery}, and between the quotes of JSON, Go's JSON, Go, Helm's schema check and YAML. */

@@ -24,7 +24,8 @@ import org.semver4j.Semver;
 final class ReleaseImport {
     private static final Pattern SECRET_PATH =
             Pattern.compile("(?i)pass|pwd|secret|token|key|credential|auth|cert|licen[cs]e|dsn|\\bopc?\\b");
-    private static final Pattern SECRET_TEXT = Pattern.compile("PRIVATE KEY|://[^/@\\s]*:[^/@\\s]+@");
+    private static final Pattern SECRET_TEXT = Pattern.compile(
+            "PRIVATE KEY|://[^/@\\s]*:[^/@\\s]+@|(?i:pass(?:word|wd|phrase)?|pwd|secret|token|key)[\"']?\\s*[:=]");
 
     private final Shared shared;
     private final JsonNode configuration;
@@ -144,7 +145,7 @@ final class ReleaseImport {
                 if (content.isTextual()) {
                     value.put(looksSecret(path, content.asText()) ? "secret" : "text", content.asText());
                 } else {
-                    value.put("json", content.toString());
+                    value.put(holdsSecret(path, content) ? Values.SECRET_JSON : "json", content.toString());
                 }
             }
         });
@@ -154,6 +155,19 @@ final class ReleaseImport {
         return !text.isEmpty()
                 && (SECRET_PATH.matcher(path).find()
                         || SECRET_TEXT.matcher(text).find());
+    }
+
+    /**
+     * A list is set as a whole, so one secret in it makes all of it secret. Its texts count like names, as in {@code {name: DB_PASSWORD,
+     * value: x}}. A switch such as {@code auth.enabled} is judged by its own name.
+     */
+    private static boolean holdsSecret(String path, JsonNode content) {
+        if (content.isNull() || (content.isArray() && content.isEmpty())) {
+            return false;
+        }
+        String json = content.toString();
+        return looksSecret(content.isBoolean() ? path.substring(path.lastIndexOf('.') + 1) : path, json)
+                || SECRET_PATH.matcher(json).find();
     }
 
     /** The entry of a list with that key, which is added if there is none. */

@@ -21,11 +21,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The Helm values of one release, merged from their layers. Each method returns a tree of its own with sorted members. */
 final class Values {
+    static final String SECRET_JSON = "secret-json";
+
+    private static final int SECRET_PART_MIN = 4;
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Pattern KEY = Pattern.compile("(?:[^.\\\\]|\\\\.)++");
 
@@ -35,7 +39,7 @@ final class Values {
             .softValues()
             .build(CacheLoader.from(file -> HelmValues.read(file.asText())));
 
-    /** A secret value is a POJO node with its text. */
+    /** A secret value is a POJO node with its JSON node. */
     private final ObjectNode merged = JSON.createObjectNode();
 
     private Values() {}
@@ -77,14 +81,47 @@ final class Values {
 
     private static JsonNode content(JsonNode value) {
         if (value.has("secret")) {
-            return new POJONode(value.path("secret").asText());
+            return hidden(value.path("secret"));
         }
+        if (value.has(SECRET_JSON)) {
+            return hidden(parse(value, SECRET_JSON));
+        }
+        return value.has("json") ? parse(value, "json") : value.path("text");
+    }
+
+    /** The failure has no cause, because the parser quotes the text. */
+    private static JsonNode parse(JsonNode value, String leaf) {
         try {
-            return value.has("json") ? JSON.readTree(value.path("json").asText()) : value.path("text");
-        } catch (JsonProcessingException e) {
+            return JSON.readTree(value.path(leaf).asText());
+        } catch (JsonProcessingException _) {
             throw new IllegalArgumentException(
-                    "the value '" + value.path("path").asText() + "' is not JSON", e);
+                    "the value '" + value.path("path").asText() + "' is not JSON");
         }
+    }
+
+    /** A map stays one, so that it is merged with other layers. */
+    private static JsonNode hidden(JsonNode content) {
+        if (!content.isObject()) {
+            return content.isNull() ? content : new POJONode(content);
+        }
+        ObjectNode map = JSON.createObjectNode();
+        content.properties().forEach(member -> map.set(member.getKey(), hidden(member.getValue())));
+        return map;
+    }
+
+    /** The secrets of a layer, also those that a later layer replaces. Short parts of a list are left out: any text has them. */
+    static Stream<String> secretsIn(JsonNode layer) {
+        return Stream.concat(
+                layer.findValuesAsText("secret").stream(),
+                layer.findParents(SECRET_JSON).stream()
+                        .flatMap(value -> scalars(parse(value, SECRET_JSON)))
+                        .filter(text -> text.length() >= SECRET_PART_MIN));
+    }
+
+    private static Stream<String> scalars(JsonNode node) {
+        return node.isTextual() || node.isNumber()
+                ? Stream.of(node.asText())
+                : node.valueStream().flatMap(Values::scalars);
     }
 
     ObjectNode all() {
@@ -101,7 +138,14 @@ final class Values {
 
     /** A text that changes with everything but the content of secrets. */
     String masked() {
-        return withoutSecrets() + secrets().toString().replaceAll(":\"(?:[^\"\\\\]|\\\\.)*+\"", "");
+        return withoutSecrets() + keysOf(secrets());
+    }
+
+    private static String keysOf(JsonNode map) {
+        return map.propertyStream()
+                .map(member -> TextNode.valueOf(member.getKey())
+                        + (member.getValue().isObject() ? ":" + keysOf(member.getValue()) : ""))
+                .collect(Collectors.joining(",", "{", "}"));
     }
 
     /** The paths of the other values of which these say nothing. */
@@ -161,7 +205,7 @@ final class Values {
                     selected.set(member.getKey(), below);
                 }
             } else if (isWanted.test(value)) {
-                selected.set(member.getKey(), value.isPojo() ? TextNode.valueOf(value.asText()) : value);
+                selected.set(member.getKey(), value instanceof POJONode secret ? (JsonNode) secret.getPojo() : value);
             }
         });
         return selected;

@@ -30,6 +30,9 @@ final class LeafRules {
 
     private static final Pattern SET_SYNTAX = Pattern.compile("[\\[,=]");
 
+    /** For each leaf with JSON, the one that takes a string. */
+    private static final Map<String, String> STRING_LEAVES = Map.of("json", "text", "secret-json", "secret");
+
     private LeafRules() {}
 
     /** @param entries entries of the top-level lists */
@@ -38,14 +41,16 @@ final class LeafRules {
         entries.forEach((path, entry) -> {
             BiConsumer<String, String> report =
                     (rule, message) -> violations.add(new Violation(path, rule, null, message, null));
-            for (JsonNode value : entry.findParents("json")) {
-                if (!isJson(value.path("json").asText())) {
-                    report.accept(
-                            "value-not-json",
-                            "The value '" + value.path("path").asText()
-                                    + "' is not JSON. Use the leaf text for a string.");
+            STRING_LEAVES.forEach((leaf, forStrings) -> {
+                for (JsonNode value : entry.findParents(leaf)) {
+                    if (!isJson(value.path(leaf).asText())) {
+                        report.accept(
+                                "value-not-json",
+                                "The value '" + value.path("path").asText() + "' is not JSON. Use the leaf "
+                                        + forStrings + " for a string.");
+                    }
                 }
-            }
+            });
             for (String file : entry.findValuesAsText("values-yaml")) {
                 try {
                     HelmValues.read(file);
