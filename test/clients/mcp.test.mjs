@@ -61,8 +61,9 @@ test("the how-to's account finds out why the phone cannot attach, and proposes t
   assert.ok('total' in (await ask('alarms', {})));
 
   const { results } = await ask('search', { text: '208930100000101' });
-  assert.ok(results.some(one => one.path.endsWith('/imsi')));
-  const { target, path } = results.find(one => /^\/site[^/]*\/device\[[^/]*$/.test(one.path));
+  const [, card] = results.map(one => /sim-id=([^\]]+)\]\/imsi$/.exec(one.path)).find(Boolean);
+  const users = (await ask('search', { text: card })).results;
+  const { target, path } = users.find(one => /^\/site[^/]*\/device\[[^/]*$/.test(one.path));
   const readiness = async () => (await ask('get', { target, path })).value.readiness;
   const cause = (await until(readiness, one => one?.ready === false)).check.find(one => one.result === 'failed');
   assert.match(cause.text, /suspended/);

@@ -105,7 +105,7 @@
     - trimtab.control.config:
         target: acme
         wait: 0
-        operations: [{path: "/site[site-id=berlin]/sim-card[sim-id=sim-208930100000101]/status", value: retired}]
+        operations: [{path: "/site[site-id=berlin]/sim-card[sim-id=field-phone]/status", value: retired}]
         allow_effects: [delete]
     - name: An action returns its output
       trimtab.control.call: {target: acme, path: "/site[site-id=berlin]/erase-sim-keys"}

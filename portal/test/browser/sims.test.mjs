@@ -43,7 +43,7 @@ describe("a vendor's file", () => {
     await portal.picture(page, 'sim-import');
     assert.ok(!(await page.content()).includes(K));
     await page.getByRole('button', { name: 'Import', exact: true }).click();
-    await page.getByRole('link', { name: 'sim-001010000000101' }).waitFor();
+    await page.getByRole('link', { name: /^sim-[a-z]{10}$/ }).waitFor();
 
     for (const format of ['CSV', 'XLSX']) {
       await page.getByRole('button', { name: 'Export' }).click();

@@ -214,14 +214,15 @@ export class GuideForm {
     afterRenderEffect(() => this.form() && untracked(() => this.focusFirstGap()));
   }
 
-  /** A default with answers in it follows them, until somebody types something else. */
+  /** A default with answers in it follows them, until somebody types something else. `{random}` stands for ten random letters. */
   private followAnswers(): void {
+    const random = Array.from({ length: 10 }, () => 'bcdfghjkmnpqrstvwxz'.charAt(Math.random() * 19)).join('');
     const suggested = new WeakMap<Asked, string>();
     effect(() => {
       for (const one of this.loaded.hasValue() ? this.loaded.value().prepared.asked : []) {
         if (!namesIn(one.question.default ?? '').length) continue;
         const [{ key, schema }, before] = [one.field, suggested.get(one) ?? ''];
-        const text = suggestion(one.question.default!, this.answers(), schema);
+        const text = suggestion(one.question.default!, { random, ...this.answers() }, schema);
         suggested.set(one, text);
         if (text !== before && this.given()[key] === before) untracked(() => this.form()!.text[key]().value.set(text));
       }

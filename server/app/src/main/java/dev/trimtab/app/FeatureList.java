@@ -131,6 +131,7 @@ public final class FeatureList {
                 p.base().adapters(),
                 target -> BackendAlarms.status(p.kernel().targets(), target),
                 () -> p.base().instruments().metrics().scrape(),
+                () -> p.features().advice(),
                 new ServerParts.Alarms(
                         keyFiles,
                         () -> new ModelAlarms(p.kernel().models()),

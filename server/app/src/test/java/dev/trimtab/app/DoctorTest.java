@@ -212,4 +212,15 @@ class DoctorTest {
         }
         return files;
     }
+
+    @Test
+    void namesWithAnImsiAreCounted() {
+        ok("POST", "/api/v1/targets", "{'name': 'named', 'model': 'aether', 'version': '2.1.0'}");
+        ok("PATCH", "/api/v1/targets/named/data?path=/", """
+                {'site': [{'site-id': 'lab', 'device': [{'device-id': 'ue-%1$s', 'sim-card': 'sim-%1$s'}],
+                  'sim-card': [{'sim-id': 'sim-%1$s', 'imsi': '%1$s'}, {'sim-id': 'sim-2', 'imsi': '001010000000002'}]}]}""".formatted(IMSI));
+
+        assertFound(findings(Instant.now()), "warning sim-names", "in their name: 2.");
+        ok("DELETE", "/api/v1/targets/named", "");
+    }
 }

@@ -90,11 +90,7 @@ final class SimBench {
                 .body()
                 .path("token")
                 .asText();
-        write(
-                rest,
-                "PUT",
-                "/aether/v2.1.x/" + target + "/site/lab/device/sim-001010000000050/owner",
-                "\"" + owner + "\"");
+        write(rest, "PUT", "/aether/v2.1.x/" + target + "/site/lab/device/owned/owner", "\"" + owner + "\"");
         double[] millis = new double[2 * PAGES];
         for (int i = 0; i < millis.length; i++) {
             long start = System.nanoTime();
@@ -121,9 +117,16 @@ final class SimBench {
                      "device-group": [{"device-group": "all"}]}]}]}""");
         var random = new Random(cards);
         String file = IntStream.range(0, cards)
-                .mapToObj(i -> "00101%010d,89001%014d,0000,%016x%016x,%016x%016x\n"
-                        .formatted(i, i, random.nextLong(), random.nextLong(), random.nextLong(), random.nextLong()))
-                .collect(Collectors.joining("", "IMSI,ICCID,PIN1,Ki,OPC\n", ""));
+                .mapToObj(i -> "00101%010d,89001%014d,0000,%016x%016x,%016x%016x,%s\n"
+                        .formatted(
+                                i,
+                                i,
+                                random.nextLong(),
+                                random.nextLong(),
+                                random.nextLong(),
+                                random.nextLong(),
+                                i == 0 ? "owned" : ""))
+                .collect(Collectors.joining("", "IMSI,ICCID,PIN1,Ki,OPC,SIM ID\n", ""));
         long start = System.nanoTime();
         write(rest, "POST", "/api/v1/targets/" + target + "/sims/import?site=lab&group=all", file);
         return (System.nanoTime() - start) / 1e9;

@@ -26,6 +26,7 @@ final class ConfigurationImport {
 
     private final ObjectNode configuration;
     private final List<WantedObject> configured;
+    private final Predicate<URI> isShared;
     private final Map<URI, List<SiteImport>> sites = new LinkedHashMap<>();
 
     /** The documents that can be read, and why the others cannot. */
@@ -55,7 +56,9 @@ final class ConfigurationImport {
         }
     }
 
-    ConfigurationImport(ObjectNode present) throws BackendRefusedException {
+    /** @param isShared whether another target uses a database too */
+    ConfigurationImport(ObjectNode present, Predicate<URI> isShared) throws BackendRefusedException {
+        this.isShared = isShared;
         configuration = present.deepCopy();
         configured = Open5gsTranslation.subscribers(present);
     }
@@ -103,13 +106,21 @@ final class ConfigurationImport {
                 && wanted.addresses().equals(held.addresses());
     }
 
-    private void take(ObjectKey key, List<String> rest) {
+    private void take(ObjectKey key, List<String> rest) throws BackendRefusedException {
         String imsi = key.name();
         List<SiteImport> candidates = sites.getOrDefault(key.endpoint(), List.of());
         Optional<SiteImport> site = candidates.stream()
                 .filter(one -> one.has(imsi))
                 .findFirst()
                 .or(() -> candidates.stream().filter(one -> one.fits(imsi)).findFirst());
+        if (site.isEmpty()) {
+            site = candidates.stream().filter(SiteImport::takesAny).findFirst();
+            if (site.isPresent() && isShared.test(key.endpoint())) {
+                throw new BackendRefusedException("another target uses " + key.endpoint() + " too, and the site "
+                        + site.get().id() + " does not say which subscribers are its own. Set its imsi-definition,"
+                        + " with a format that has fixed digits, such as CCCNNEEESSSSSSS");
+            }
+        }
         Subscriber held = documents.get(key);
         try {
             if (held == null) {
@@ -159,7 +170,9 @@ final class ConfigurationImport {
                         "the database no longer has it, or has it for another target, so its device leaves its groups; the card stays");
             }
         }
-        undescribed.forEach(this::take);
+        for (Map.Entry<ObjectKey, List<String>> document : undescribed.entrySet()) {
+            take(document.getKey(), document.getValue());
+        }
         incomplete.forEach(text -> leftOut.add(note(text)));
         List<Violation> all = new ArrayList<>(leftOut);
         counts.forEach((sentence, count) -> all.add(note(sentence + ": " + count)));

@@ -179,7 +179,7 @@ final class DatabaseInspector implements Inspector {
     public Discovery discover(TargetId target, JsonNode present) throws BackendException {
         TargetClient client = clients.apply(target);
         client.configure(ConfigNode.root(present));
-        var result = new ConfigurationImport((ObjectNode) present);
+        var result = new ConfigurationImport((ObjectNode) present, client::isUsedByOthers);
         if (result.databases().isEmpty()) {
             throw new BackendRefusedException(
                     "no site has a database; set connectivity-service/core-5g/endpoint to mongodb://HOST:PORT/open5gs");

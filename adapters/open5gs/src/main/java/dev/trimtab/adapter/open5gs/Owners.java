@@ -4,6 +4,7 @@ import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.Provenance;
 import dev.trimtab.adapter.kit.Storage;
 import dev.trimtab.adapter.kit.objects.ClientContext;
+import dev.trimtab.adapter.kit.objects.ObjectKey;
 import dev.trimtab.adapter.kit.objects.Ownership;
 import dev.trimtab.model.TargetId;
 import java.io.IOException;
@@ -44,6 +45,15 @@ final class Owners {
     boolean isOfOthers(TargetId target, URI database, String imsi) {
         return Stream.concat(Stream.of(database), aliases(database))
                 .flatMap(address -> context.owner(Subscriber.key(address, imsi)).stream())
+                .anyMatch(owner -> !owner.equals(target));
+    }
+
+    /** Whether a site of another target has this database, with or without subscribers. */
+    boolean isUsedByOthers(TargetId target, URI database) {
+        return Stream.concat(Stream.of(database), aliases(database))
+                .flatMap(address -> context.accepted(Core.CONNECTION, address).keySet().stream()
+                        .map(name -> new ObjectKey(Core.CONNECTION, address, name)))
+                .flatMap(connection -> context.owner(connection).stream())
                 .anyMatch(owner -> !owner.equals(target));
     }
 

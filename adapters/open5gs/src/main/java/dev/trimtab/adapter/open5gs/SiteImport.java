@@ -3,6 +3,7 @@ package dev.trimtab.adapter.open5gs;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.open5gs.ConfigurationImport.MisfitException;
+import dev.trimtab.engine.tree.RandomNames;
 import dev.trimtab.plugin.aether.v2_1.ImsiFormat;
 import dev.trimtab.plugin.aether.v2_1.Ipv4Range;
 import java.net.URI;
@@ -60,8 +61,18 @@ final class SiteImport {
         return cardsByImsi.containsKey(imsi);
     }
 
+    /** Whether the site's {@code imsi-definition} claims an IMSI. */
     boolean fits(String imsi) {
-        return format.map(one -> one.fits(imsi)).orElse(true);
+        return format.filter(one -> one.fits(imsi)).isPresent();
+    }
+
+    /** Whether the site says nothing of its IMSIs. */
+    boolean takesAny() {
+        return format.isEmpty();
+    }
+
+    String id() {
+        return site.path("site-id").asText();
     }
 
     /** A card that the site has already gets the keys and groups that the database has. */
@@ -87,10 +98,11 @@ final class SiteImport {
         checkSessions(
                 held.sessions(), device == null ? "" : device.path("device-id").asText());
 
-        card = card == null ? cards.add("sim-" + imsi).put("imsi", imsi) : card;
+        String name = RandomNames.next("sim");
+        card = card == null ? cards.add(name).put("imsi", imsi) : card;
         setKeys(card, secrets, held.amf());
         device = device == null
-                ? devices.add("sim-" + imsi).put("sim-card", card.path("sim-id").asText())
+                ? devices.add(name).put("sim-card", card.path("sim-id").asText())
                 : device;
         setGroups(database, device, held);
         if (held.isSuspended()

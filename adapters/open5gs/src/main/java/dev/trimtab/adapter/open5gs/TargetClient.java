@@ -78,6 +78,10 @@ final class TargetClient implements SystemClient {
         return shared.owners().isOfOthers(target, database, imsi);
     }
 
+    boolean isUsedByOthers(URI database) {
+        return shared.owners().isUsedByOthers(target, database);
+    }
+
     /** Whether any target has this subscriber. */
     boolean isClaimed(URI database, String imsi) {
         return shared.owners().has(target, database, imsi) || isOfOthers(database, imsi);

@@ -1,12 +1,15 @@
 package dev.trimtab.adapter.open5gs;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.mongodb.client.model.Filters;
 import com.mongodb.client.model.Updates;
+import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.Configuration;
 import dev.trimtab.fixtures.open5gs.Operator;
+import dev.trimtab.model.TargetId;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.bson.BsonDocument;
@@ -17,6 +20,10 @@ class ImportTest extends DatabaseFixture {
     @BeforeEach
     void keepOnlyTheEndpoint() {
         acme.clear();
+    }
+
+    private String device(int number) {
+        return acme.at("/device/" + number).path("device-id").asText();
     }
 
     private void plant(int count) {
@@ -62,6 +69,8 @@ class ImportTest extends DatabaseFixture {
                         "stays in the database only: that a slice is no default slice; subscribers such as 001010000000003: 1");
 
         assertThat(acme.at("").path("sim-card")).hasSize(8);
+        assertThat(acme.json().findValuesAsText("sim-id")).allMatch(id -> id.matches("sim-[a-z]+"));
+        assertThat(acme.json().findValuesAsText("device-id")).allMatch(id -> id.matches("sim-[a-z]+"));
         assertThat(acme.at("")
                         .path("device-group")
                         .valueStream()
@@ -131,8 +140,8 @@ class ImportTest extends DatabaseFixture {
                 .anyMatch(line -> line.contains("02: it has service in the database, but not in the configuration"));
 
         assertThat(acme.at("/device-group/0").findValuesAsText("device-id"))
-                .containsExactly("sim-" + Operator.imsi(0), "sim-" + Operator.imsi(2), "sim-" + Operator.imsi(3));
-        assertThat(acme.at("/device-group/1").findValuesAsText("device-id")).containsExactly("sim-" + Operator.imsi(1));
+                .containsExactly(device(0), device(2), device(3));
+        assertThat(acme.at("/device-group/1").findValuesAsText("device-id")).containsExactly(device(1));
         assertThat(documents()).isEqualTo(before);
     }
 
@@ -158,6 +167,21 @@ class ImportTest extends DatabaseFixture {
         acme.set("", "{'imsi-definition': {'mcc': '999', 'mnc': '70', 'enterprise': 0, 'format': 'CCCNNSSSSSSSSSS'}}");
 
         assertThat(importAll()).contains("subscribers whose IMSI fits the imsi-definition of no site: 1");
+        assertThat(acme.at("").path("sim-card").findValuesAsText("imsi")).containsExactly("999700000000001");
+    }
+
+    @Test
+    void databaseThatAnotherTargetUsesNeedsADefinition() throws Exception {
+        plant(2);
+        edit(1, Updates.set("imsi", "999700000000001"));
+        adapter.apply(new TargetId("other"), acme.configuration());
+
+        assertThatExceptionOfType(BackendRefusedException.class)
+                .isThrownBy(this::importAll)
+                .withMessageContainingAll("another target uses", "imsi-definition");
+
+        acme.set("", "{'imsi-definition': {'mcc': '999', 'mnc': '70', 'enterprise': 0, 'format': 'CCCNNSSSSSSSSSS'}}");
+        var _ = importAll();
         assertThat(acme.at("").path("sim-card").findValuesAsText("imsi")).containsExactly("999700000000001");
     }
 }

@@ -1,6 +1,7 @@
 package dev.trimtab.api.feature;
 
 import dev.trimtab.access.ownership.OwnerSource;
+import dev.trimtab.api.platform.Advice;
 import dev.trimtab.api.platform.Faults;
 import dev.trimtab.api.platform.Suspensions;
 import dev.trimtab.api.platform.TemplateVersions;
@@ -98,6 +99,11 @@ public interface Feature extends RestExtension, AutoCloseable {
 
     /** Returns the feature's alarm sources. */
     default List<AlarmSource> alarms() {
+        return List.of();
+    }
+
+    /** Returns what {@code trimtab doctor} should warn of. It may read all targets. */
+    default List<Advice> advice() {
         return List.of();
     }
 

@@ -2,6 +2,7 @@ package dev.trimtab.api.feature;
 
 import com.google.common.collect.MoreCollectors;
 import dev.trimtab.access.ownership.OwnerSource;
+import dev.trimtab.api.platform.Advice;
 import dev.trimtab.api.platform.Faults;
 import dev.trimtab.api.platform.FeaturePorts;
 import dev.trimtab.api.platform.Infrastructure;
@@ -100,6 +101,11 @@ public final class Features implements FeaturePorts, AutoCloseable {
     @Override
     public Optional<Map<TargetId, Long>> openAlarms(Principal principal) {
         return atMostOne(feature -> feature.openAlarms(principal));
+    }
+
+    @Override
+    public List<Advice> advice() {
+        return gather(Feature::advice);
     }
 
     @Override

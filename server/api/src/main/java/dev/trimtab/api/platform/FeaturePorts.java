@@ -25,6 +25,8 @@ public interface FeaturePorts {
 
     Optional<Map<TargetId, Long>> openAlarms(Principal principal);
 
+    List<Advice> advice();
+
     Optional<Faults> faults();
 
     Optional<Suspensions> suspensions();

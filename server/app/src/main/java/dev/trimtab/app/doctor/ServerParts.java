@@ -1,6 +1,7 @@
 package dev.trimtab.app.doctor;
 
 import dev.trimtab.access.identity.People;
+import dev.trimtab.api.platform.Advice;
 import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.cluster.status.ClusterStatus;
 import dev.trimtab.core.Kernel;
@@ -9,6 +10,7 @@ import dev.trimtab.core.read.DataNode;
 import dev.trimtab.core.runtime.controller.Supervisor;
 import dev.trimtab.model.TargetId;
 import java.util.Collection;
+import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -27,6 +29,7 @@ public record ServerParts(
         Collection<String> adapters,
         Function<TargetId, DataNode> targetStatus,
         Supplier<byte[]> metrics,
+        Supplier<List<Advice>> advice,
         Alarms alarms) {
 
     /** These sources of alarms are not those of the alarm list, so a check changes no state of that list. */

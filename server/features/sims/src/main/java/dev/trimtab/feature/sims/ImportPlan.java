@@ -3,6 +3,7 @@ package dev.trimtab.feature.sims;
 import com.google.common.collect.Sets;
 import dev.trimtab.api.table.Faults;
 import dev.trimtab.engine.json.Mask;
+import dev.trimtab.engine.tree.RandomNames;
 import dev.trimtab.feature.sims.file.Card;
 import dev.trimtab.feature.sims.file.Field;
 import dev.trimtab.feature.sims.file.SimFile;
@@ -11,7 +12,6 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -120,10 +120,9 @@ final class ImportPlan {
         if (identities.isEmpty()) {
             return fault(card, "it has neither an IMSI nor an ICCID");
         }
-        String id = "sim-" + identities.getFirst().toLowerCase(Locale.ROOT);
-        return site.cards().containsKey(id)
-                ? fault(card, "its identifier would be " + id + ", which another card has")
-                : Optional.of(id);
+        return Stream.generate(() -> RandomNames.next("sim"))
+                .filter(id -> !site.cards().containsKey(id) && !entries.containsKey(id))
+                .findFirst();
     }
 
     private Optional<String> fault(Card card, String cause) {

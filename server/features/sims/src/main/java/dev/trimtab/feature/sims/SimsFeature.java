@@ -2,6 +2,7 @@ package dev.trimtab.feature.sims;
 
 import dev.trimtab.access.ownership.Ownership;
 import dev.trimtab.api.feature.Feature;
+import dev.trimtab.api.platform.Advice;
 import dev.trimtab.api.platform.Suspensions;
 import dev.trimtab.api.rest.RestApi;
 import dev.trimtab.contract.sims.SimsApi;
@@ -12,6 +13,7 @@ import dev.trimtab.feature.sims.erasure.Erasures;
 import dev.trimtab.reviews.changerequest.ChangeRequests;
 import dev.trimtab.reviews.changeset.ChangeSets;
 import dev.trimtab.southbound.service.BackendService;
+import java.util.List;
 import java.util.Optional;
 
 /** Imports the files of SIM card vendors into Aether's sites, erases the keys of retired cards, and lets owners report a device lost. */
@@ -35,6 +37,11 @@ public record SimsFeature(Kernel kernel, Erasures erasures, BackendService backe
     @Override
     public Optional<Suspensions> suspensions() {
         return Optional.of(new CardSuspensions());
+    }
+
+    @Override
+    public List<Advice> advice() {
+        return RevealingNames.advice(kernel.targets());
     }
 
     @Override

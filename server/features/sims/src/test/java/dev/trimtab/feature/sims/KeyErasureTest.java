@@ -27,11 +27,13 @@ import org.junit.jupiter.api.Test;
 @Tag("rare")
 final class KeyErasureTest extends SimsFixture {
 
+    private static final String FIRST = "first";
     private static final String CARD = SITE + "/sim-card/" + FIRST;
     private static final String ERASE = SITE + "/erase-sim-keys";
 
     @BeforeEach
     void importCards() {
+        ok(load("", "SIM ID,IMSI\n" + FIRST + "," + IMSI));
         ok(load("", FILE));
     }
 

@@ -30,14 +30,24 @@ final class SimImportTest extends SimsFixture {
         assertThat(second.path("changed").asBoolean()).isFalse();
         assertThat(ok(load("&dry-run&status=active", FILE)).path("changed").asBoolean())
                 .isFalse();
-        assertThat(ok(load("", "SIM ID,Enable,Status,K\n" + FIRST + ",true,active,(secret)"))
+        assertThat(ok(load("", "SIM ID,Enable,Status,K\n" + first() + ",true,active,(secret)"))
                         .path("changed")
                         .asBoolean())
                 .isFalse();
         assertThat(configuration()).contains(K1, K2, OPC).doesNotContain("4711");
-        assertThat(ok(rest.get(SITE + "/device/" + FIRST + "/sim-card")).asText())
-                .isEqualTo(FIRST);
+        assertThat(ok(rest.get(SITE + "/device/" + first() + "/sim-card")).asText())
+                .isEqualTo(first());
         assertThat(ok(rest.get(SITE + "/device-group/cameras/device"))).hasSize(2);
+    }
+
+    @Test
+    void namesRevealNeitherImsiNorIccid() {
+        ok(load("&group=cameras", FILE));
+        ok(load("&devices", "ICCID\n8900100000000003009"));
+
+        JsonNode site = ok(rest.get(SITE));
+        assertThat(site.findValuesAsText("sim-id")).hasSize(3).allMatch(name -> name.matches("sim-[a-z]+"));
+        assertThat(site.findValuesAsText("device-id")).hasSize(5).allMatch(name -> name.matches("sim-[a-z]+"));
     }
 
     @Test
@@ -77,7 +87,7 @@ final class SimImportTest extends SimsFixture {
         assertThat(load("&columns=Teilnehmer=IMSI,Other=K", file).text()).contains("has no column 'other'");
         assertThat(load("&sheet=Cards", file).text()).contains("no XLSX workbook");
         ok(load("&columns=Teilnehmer=IMSI,Geheimnis=K,Status=ignore", file));
-        assertThat(configuration()).contains(FIRST, K1);
+        assertThat(configuration()).contains(IMSI, K1);
     }
 
     @Test
@@ -91,9 +101,9 @@ final class SimImportTest extends SimsFixture {
     @Test
     void noAnswerHasAKeyEvenForAnAdministrator() {
         Answer preview = load("&dry-run", FILE);
-        assertThat(configuration()).doesNotContain(FIRST);
+        assertThat(configuration()).doesNotContain(IMSI);
         long index = ok(load("", FILE)).path("transaction").asLong();
-        String card = SITE + "/sim-card/" + FIRST;
+        String card = SITE + "/sim-card/" + first();
 
         assertThat(List.of(
                         preview,
@@ -129,7 +139,7 @@ final class SimImportTest extends SimsFixture {
     @Test
     void cardsInStockAreActivatedAndRetiredOnesStayAsTheyAre() {
         ok(load("&status=in-stock", FILE));
-        ok(rest.put(SITE + "/sim-card/" + FIRST, "{'imsi': '001010000000101', 'status': 'retired'}"));
+        ok(rest.put(SITE + "/sim-card/" + first(), "{'imsi': '001010000000101', 'status': 'retired'}"));
 
         JsonNode answer = ok(load("&status=active&devices", FILE));
 

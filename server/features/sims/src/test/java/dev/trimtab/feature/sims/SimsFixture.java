@@ -21,7 +21,7 @@ abstract class SimsFixture {
     static final String K1 = "a1".repeat(16);
     static final String K2 = "a2".repeat(16);
     static final String OPC = "c0".repeat(16);
-    static final String FIRST = "sim-001010000000101";
+    static final String IMSI = "001010000000101";
     static final String FILE = "IMSI,ICCID,PIN1,Ki,OPC\n001010000000101,8900100000000001011,4711," + K1 + "," + OPC
             + "\n001010000000102,8900100000000001029,4711," + K2 + "," + OPC + "\n";
 
@@ -57,6 +57,16 @@ abstract class SimsFixture {
 
     Answer load(String query, String file, String... headers) {
         return rest.post("/api/v1/targets/acme/sims/import?site=berlin" + query, file, headers);
+    }
+
+    /** The name of the card with {@link #IMSI}. */
+    String first() {
+        return ok(rest.get(SITE + "/sim-card"))
+                .valueStream()
+                .filter(card -> card.path("imsi").asText().equals(IMSI))
+                .map(card -> card.path("sim-id").asText())
+                .findFirst()
+                .orElseThrow();
     }
 
     /** What the server holds, secrets included. */
