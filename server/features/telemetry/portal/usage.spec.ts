@@ -10,7 +10,7 @@ const USAGE: Usage = {
     { date: '2027-01-01', measured: 'not-measured' },
     { date: '2027-01-02', measured: 'fully', uplink: 0, downlink: 0 },
   ],
-  devices: [{ device: 'phone', uplink: 2, downlink: 5 }],
+  devices: [{ device: 'phone', card: 'blue', uplink: 2, downlink: 5 }],
 };
 
 it('an export tells a day without traffic from one that is not measured', () => {
@@ -21,5 +21,5 @@ it('an export tells a day without traffic from one that is not measured', () => 
 });
 
 it('each device of a partly measured month says so', () => {
-  assert.deepEqual(rowsOf(USAGE, 'device').slice(1), [['phone', '2027-01', '2', '5', '7', 'partly measured', 'Europe/Berlin']]);
+  assert.deepEqual(rowsOf(USAGE, 'device').slice(1), [['phone', '2027-01', '2', '5', '7', 'partly measured', 'Europe/Berlin', 'blue']]);
 });

@@ -22,7 +22,7 @@ export function rowsOf(usage: Usage, by: 'device' | 'day'): string[][] {
   return by === 'day'
     ? [['date', ...HEADINGS], ...usage.days.map(day => [day.date, ...cells(day), MEASURED[day.measured], zone])]
     : [
-        ['device', 'month', ...HEADINGS],
-        ...usage.devices.map(one => [one.device, usage.month ?? '', ...cells(one), MEASURED[usage.measured], zone]),
+        ['device', 'month', ...HEADINGS, 'SIM card'],
+        ...usage.devices.map(one => [one.device, usage.month ?? '', ...cells(one), MEASURED[usage.measured], zone, one.card]),
       ];
 }

@@ -25,6 +25,7 @@ denied(given) := {rule.path | some rule in given; rule.effect == "deny"}
 
 identities := {
 	"/site/sim-card/imsi", "/site/sim-card/iccid", "/site/unknown-subscriber",
+	"/site/device/usage/imsi", "/site/usage/card-without-device/imsi",
 	"/enterprises/enterprise/site/sim-card/imsi", "/enterprises/enterprise/site/sim-card/iccid",
 }
 

@@ -286,13 +286,14 @@ components:
               downlink: *bytes
         devices:
           type: array
-          description: The heaviest users first.
+          description: 'The totals of each SIM card, the heaviest first.'
           items:
             title: DeviceUsage
             type: object
-            required: [device, uplink, downlink]
+            required: [device, card, uplink, downlink]
             properties:
-              device: {type: string}
+              device: {type: string, description: The device that has the card at present; empty if there is none.}
+              card: {type: string, description: 'The name of the SIM card, which may have been deleted.'}
               uplink: {type: integer, format: int64}
               downlink: {type: integer, format: int64}
     LogLinks:

@@ -3,6 +3,7 @@ package dev.trimtab.adapter.open5gs;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.collect.Multimaps;
 import dev.trimtab.adapter.kit.objects.ClientContext;
 import dev.trimtab.adapter.kit.objects.ConfigNode;
 import dev.trimtab.model.TargetId;
@@ -10,11 +11,13 @@ import java.net.URI;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Reports the labels by which a site and its devices get their usage. They come from the ledger, so no user can write them. See ADR 166. */
 final class HeldCards {
     private static final String HOLDERS = "holders";
+    private static final String FORMER = "former";
     private static final String USAGE = "trimtab-usage:usage";
 
     private HeldCards() {}
@@ -24,7 +27,7 @@ final class HeldCards {
         return core.metrics().containsKey("smf");
     }
 
-    /** Adds the target of each subscriber that a database has accepted to the database's report. */
+    /** Adds the target of each subscriber that a database has accepted, or has lost lately, to the database's report. */
     static void report(Open5gsClient.Shared shared, URI database, ObjectNode report) {
         ObjectNode holders = report.putObject(HOLDERS);
         ClientContext context = shared.context();
@@ -33,6 +36,10 @@ final class HeldCards {
                         .keySet()
                         .forEach(imsi -> context.owner(Subscriber.key(address, imsi))
                                 .ifPresent(target -> holders.put(imsi, target.value()))));
+        ObjectNode former = report.putObject(FORMER);
+        Stream.concat(shared.owners().aliases(database), Stream.of(database))
+                .forEach(address -> shared.formerCards().report(address, former));
+        holders.fieldNames().forEachRemaining(former::remove);
     }
 
     /** Whether a database's report says that another target holds a card. */
@@ -50,18 +57,29 @@ final class HeldCards {
                 URI database = core.get().addresses().getFirst();
                 siteState.putObject(USAGE).put("core", database.toString());
                 JsonNode report = reports.getOrDefault(database, MissingNode.getInstance());
-                addDevices(siteState, target, site, report.path(HOLDERS));
+                addDevices(siteState, target, site, report);
             }
         }
         return state;
     }
 
-    private static void addDevices(ObjectNode state, TargetId target, ConfigNode site, JsonNode holders) {
+    private static void addDevices(ObjectNode state, TargetId target, ConfigNode site, JsonNode report) {
+        Map<String, String> cards = new TreeMap<>(); // by IMSI
+        report.path(FORMER).forEachEntry((imsi, was) -> {
+            if (was.path("target").asText().equals(target.value())
+                    && was.path("site").asText().equals(site.key("site-id"))) {
+                cards.put(imsi, was.path("card").asText());
+            }
+        });
         Map<String, String> imsis = new HashMap<>();
         for (ConfigNode card : site.entries("sim-card", "sim-id")) {
             card.optionalText("imsi")
-                    .filter(imsi -> holders.path(imsi).asText().equals(target.value()))
-                    .ifPresent(imsi -> imsis.put(card.key("sim-id"), imsi));
+                    .filter(imsi -> cards.containsKey(imsi)
+                            || report.path(HOLDERS).path(imsi).asText().equals(target.value()))
+                    .ifPresent(imsi -> {
+                        imsis.put(card.key("sim-id"), imsi);
+                        cards.put(imsi, card.key("sim-id"));
+                    });
         }
         Map<String, ObjectNode> devices = byKey(state.path("device"), "device-id");
         for (ConfigNode device : site.entries("device", "device-id")) {
@@ -74,7 +92,15 @@ final class HeldCards {
                                             .put("device-id", id))
                             .putObject(USAGE)
                             .put("imsi", imsi));
+            device.optionalText("sim-card").map(imsis::get).ifPresent(cards::remove);
         }
+        Multimaps.index(cards.keySet(), cards::get).asMap().forEach((card, own) -> {
+            ObjectNode entry = state.withObjectProperty(USAGE)
+                    .withArrayProperty("card-without-device")
+                    .addObject()
+                    .put("sim-id", card);
+            own.forEach(entry.putArray("imsi")::add);
+        });
     }
 
     private static Map<String, ObjectNode> byKey(JsonNode list, String key) {

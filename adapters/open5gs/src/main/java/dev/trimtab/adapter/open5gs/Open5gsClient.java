@@ -50,6 +50,7 @@ final class Open5gsClient implements SharedClient {
             Set<URI> forgotten,
             Notes baselines,
             RunningSessions sessions,
+            FormerCards formerCards,
             Map<String, Pace> paces) {
         Pace pace(URI database) {
             return paces.computeIfAbsent(owners.identity(database), _ -> new Pace());
@@ -72,6 +73,7 @@ final class Open5gsClient implements SharedClient {
                     ObjectsSettings.forgotten(adapter.settings()),
                     new Notes(adapter.storage(), "baseline"),
                     new RunningSessions(context, new Notes(adapter.storage(), "session")),
+                    new FormerCards(adapter.storage()),
                     new ConcurrentHashMap<>());
         } catch (IOException e) {
             throw new UncheckedIOException("the adapter's storage cannot be read", e);

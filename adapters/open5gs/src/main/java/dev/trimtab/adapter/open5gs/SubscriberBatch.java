@@ -214,6 +214,7 @@ final class SubscriberBatch implements Batch {
         }
         shared.context().fence().check();
         shared.numbers().keep(database, own);
+        shared.formerCards().note(shared.context(), address, imsis);
         Baselines baselines = Baselines.of(database, shared.baselines(), own);
         for (SubscriberDocument found : own) {
             baselines.delete(found, accepted(found.imsi()).orElse(null));

@@ -19,22 +19,27 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a month of the usage exporter's series. The month's totals are the exporter's present values. The days come from the history of
  * Prometheus, and so end with its retention.
- *
- * @param imsis by device; digits only
  */
-record UsageReport(Prometheus prometheus, Prometheus.@Nullable Server server, String core, Map<String, String> imsis) {
+record UsageReport(Prometheus prometheus, Prometheus.@Nullable Server server, String core, List<Card> cards) {
     private static final String NOT_MEASURED = "not-measured";
     private static final String SILENT =
             "The usage exporter does not answer Prometheus now, or its --core has changed. Its totals return with it.";
 
     /** The exporter serves a day's final total for all of the next day, so a few samples a day find it. */
     private static final Duration STEP = Duration.ofHours(6);
+
+    /**
+     * The totals belong to the IMSI, which has only digits.
+     *
+     * @param device empty if no device has the card
+     */
+    record Card(String imsi, String name, String device) {}
 
     static UsageDto notMeasured(String reason) {
         return new UsageDto(NOT_MEASURED, List.of(), List.of()).withReason(reason);
@@ -62,15 +67,14 @@ record UsageReport(Prometheus prometheus, Prometheus.@Nullable Server server, St
             YearMonth month = YearMonth.parse(months.at("/0/metric/date").asText());
             ZoneId zone = ZoneId.of(months.at("/0/metric/zone").asText());
             boolean hasAll = !lacksExporter(month, period);
-            List<DeviceUsageDto> devices = devices(period);
-            Set<String> cards = new HashSet<>(); // two devices may name one card
-            List<DeviceUsageDto> distinct = devices.stream()
-                    .filter(one -> cards.add(imsis.get(one.device())))
-                    .toList();
+            Map<String, Long> totals = totals(period);
+            Set<String> imsis = new HashSet<>(); // two devices may name one card
+            List<DeviceUsageDto> distinct =
+                    rows(cards.stream().filter(card -> imsis.add(card.imsi())).toList(), totals);
             return new UsageDto(
                             measured(hasAll && number(months.at("/0/value")) == 0),
                             days(month, zone, now, hasAll),
-                            devices.stream().limit(limit).toList())
+                            rows(cards, totals).stream().limit(limit).toList())
                     .withMonth(month.toString())
                     .withTimeZone(zone.getId())
                     .withUplink(
@@ -90,17 +94,22 @@ record UsageReport(Prometheus prometheus, Prometheus.@Nullable Server server, St
         return !prometheus.query(server, query).isEmpty();
     }
 
-    /** A card without series has had no session while the exporter measured. */
-    private List<DeviceUsageDto> devices(String period) throws QueryException {
+    private Map<String, Long> totals(String period) throws QueryException {
         Map<String, Long> bytes = new HashMap<>();
         for (JsonNode series : prometheus.query(server, "sum by (imsi, direction) (" + bytes(period) + ")")) {
             bytes.put(label(series, "imsi") + label(series, "direction"), number(series.path("value")));
         }
-        return imsis.entrySet().stream()
-                .map(device -> new DeviceUsageDto(
-                        device.getKey(),
-                        bytes.getOrDefault(device.getValue() + "uplink", 0L),
-                        bytes.getOrDefault(device.getValue() + "downlink", 0L)))
+        return bytes;
+    }
+
+    /** A card without series has had no session while the exporter measured. */
+    private static List<DeviceUsageDto> rows(List<Card> cards, Map<String, Long> bytes) {
+        return cards.stream()
+                .map(card -> new DeviceUsageDto(
+                        card.device(),
+                        card.name(),
+                        bytes.getOrDefault(card.imsi() + "uplink", 0L),
+                        bytes.getOrDefault(card.imsi() + "downlink", 0L)))
                 .sorted(Comparator.comparingLong(one -> -one.uplink() - one.downlink()))
                 .toList();
     }
@@ -161,7 +170,7 @@ record UsageReport(Prometheus prometheus, Prometheus.@Nullable Server server, St
 
     private String bytes(String matchers) {
         return "trimtab_usage_bytes{core=" + new TextNode(core) + "," + matchers + ",imsi=~\""
-                + String.join("|", new TreeSet<>(imsis.values())) + "\"}";
+                + cards.stream().map(Card::imsi).distinct().sorted().collect(Collectors.joining("|")) + "\"}";
     }
 
     private static String label(JsonNode series, String name) {
