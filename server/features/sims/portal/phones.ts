@@ -80,8 +80,11 @@ export class Phones {
     return (await Promise.all(found)).flat();
   }
 
-  /** Takes the step for those devices to which it applies. Answers the id of the request if it needs an approval. */
-  async take(step: Step, target: string, all: SitePhone[]): Promise<string | undefined> {
+  /**
+   * Takes the step for those devices to which it applies. Answers the id of the request if it needs an approval.
+   * `resumesLost` says that the person has seen the owners' reports.
+   */
+  async take(step: Step, target: string, all: SitePhone[], resumesLost: boolean): Promise<string | undefined> {
     const phones = all.filter(phone => stepOf(phone) === step);
     if (!phones.length) return undefined;
     const set = (card: Path, leaf: string, value: unknown) => ({ operation: 'update', target, path: formatPath(child(card, leaf)), value });
@@ -91,7 +94,7 @@ export class Phones {
     ]);
     try {
       await this.http.send('POST', url('/api/v1/transactions'), {
-        query: { comment: `${step} ${someNames(phones.map(({ name }) => name))}` },
+        query: { comment: `${step} ${someNames(phones.map(({ name }) => name))}`, ...(resumesLost ? { 'allow-effects': 'resume' } : {}) },
         headers: { Prefer: 'request-approval' },
         body: { operations },
       });

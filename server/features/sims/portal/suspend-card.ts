@@ -110,7 +110,7 @@ export class SuspendCard {
     await this.attempt.run(async () => {
       const reports = step === 'Resume' && !isSure ? await this.api.reports(this.target(), phones) : [];
       if (reports.length) this.asked.set(reports);
-      else this.approval.set(await this.api.take(step, this.target(), phones));
+      else this.approval.set(await this.api.take(step, this.target(), phones, isSure));
     });
     this.renew();
   }

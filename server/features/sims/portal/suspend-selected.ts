@@ -82,7 +82,7 @@ export class SuspendSelected {
       const reports = step === 'Resume' && !isSure ? await this.api.reports(this.target(), phones) : [];
       this.asked.set(reports);
       if (reports.length) return;
-      this.approval.set(await this.api.take(step, this.target(), phones));
+      this.approval.set(await this.api.take(step, this.target(), phones, isSure));
       this.changed.set([...entries]);
     });
   }

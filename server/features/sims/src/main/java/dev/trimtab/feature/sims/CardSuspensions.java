@@ -57,7 +57,14 @@ final class CardSuspensions implements Suspensions {
                 .anyMatch(site -> site.at("sessions").number("outdated") > 0);
     }
 
-    private static boolean isSuspended(DataNode card) {
+    /** Whether an edit suspends or disables a card. Unlike the other statuses, that takes nothing away from the core for good. */
+    static boolean keepsKeys(Edit edit) {
+        return edit instanceof Edit.Put put
+                && ((STATUS.matches(put.path()) && put.json().equals("\"suspended\""))
+                        || (ENABLE.matches(put.path()) && put.json().equals("false")));
+    }
+
+    static boolean isSuspended(DataNode card) {
         return card.text("enable").equals("false") || !Set.of("", "active").contains(card.text("status"));
     }
 }

@@ -77,6 +77,40 @@ final class ImportPlan {
         return Optional.ofNullable(entries.get(id));
     }
 
+    /** The suspended and disabled cards to which the file gives their service back. */
+    List<Entry> resumed() {
+        return entries.values().stream()
+                .filter(entry -> {
+                    Card present = site.cards().get(entry.id());
+                    return present != null
+                            && entry.outcome() == Outcome.CHANGED
+                            && !SiteCards.IN_STOCK.equals(present.get(Field.STATUS))
+                            && !hasService(present, present)
+                            && hasService(entry.card(), present);
+                })
+                .toList();
+    }
+
+    private static boolean hasService(Card written, Card present) {
+        return DEFAULTS.entrySet().stream().allMatch(usual -> {
+            String value = (written.has(usual.getKey()) ? written : present).get(usual.getKey());
+            return value == null || value.equals(usual.getValue());
+        });
+    }
+
+    /** The cards that get keys, and have keys that the principal may not compare. */
+    List<Entry> withHiddenKeys() {
+        return entries.values().stream()
+                .filter(entry -> {
+                    Card present = site.cards().get(entry.id());
+                    return present != null
+                            && entry.outcome() != Outcome.RETIRED
+                            && entry.card().has(Field.K)
+                            && Mask.TEXT.equals(present.get(Field.K));
+                })
+                .toList();
+    }
+
     /** An IMSI has at most 15 digits, and an ICCID at least 19. */
     private static List<String> identities(Card card) {
         return Stream.of(card.get(Field.IMSI), unfilled(card.get(Field.ICCID)))

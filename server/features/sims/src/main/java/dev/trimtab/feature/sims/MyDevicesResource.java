@@ -36,10 +36,12 @@ final class MyDevicesResource {
     private static final int ATTEMPTS = 10;
 
     private final Kernel kernel;
+    private final LostReports lost;
     private final DeviceOwners owners = new DeviceOwners();
 
     MyDevicesResource(Kernel kernel) {
         this.kernel = kernel;
+        this.lost = new LostReports(kernel.store());
     }
 
     MyDevicesDto list(Call<?> call) {
@@ -71,6 +73,12 @@ final class MyDevicesResource {
             try {
                 switch (device.status()) {
                     case "active", "disabled", SiteCards.IN_STOCK -> suspend(device, call.principal());
+                    case "suspended" ->
+                        lost.add(
+                                device.target(),
+                                device.card(Content.CONFIG),
+                                call.principal().subject(),
+                                kernel.clock().instant());
                     default -> {
                         return device.dto();
                     }
@@ -109,12 +117,17 @@ final class MyDevicesResource {
                 SiteCards.card(SiteCards.site(device.site()), device.cardId()).child("status");
         kernel.transactions()
                 .commit(new Command(
-                        new Principal(owner.subject(), Set.of("administrator"), owner.method(), owner.origin()),
-                        List.of(Operation.Replace.ofJson(device.target(), status, "\"suspended\"")),
-                        "The owner of the device " + device.id() + " has reported it lost",
-                        "",
-                        Map.of(device.target(), device.view().snapshot().revision()),
-                        false));
+                                new Principal(owner.subject(), Set.of("administrator"), owner.method(), owner.origin()),
+                                List.of(Operation.Replace.ofJson(device.target(), status, "\"suspended\"")),
+                                "The owner of the device " + device.id() + " has reported it lost",
+                                "",
+                                Map.of(device.target(), device.view().snapshot().revision()),
+                                false)
+                        .with(List.of(lost.report(
+                                device.target(),
+                                device.card(Content.CONFIG),
+                                owner.subject(),
+                                kernel.clock().instant()))));
     }
 
     /** A refusal names rules, people and other objects, so only the log gets it. */

@@ -72,7 +72,7 @@ record OwnedDevice(TargetView view, String site, String id) {
         return site(content).entry("device", "device-id", id);
     }
 
-    private DataNode card(Content content) {
+    DataNode card(Content content) {
         return site(content).entry("sim-card", "sim-id", cardId());
     }
 

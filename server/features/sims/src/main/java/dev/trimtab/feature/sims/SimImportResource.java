@@ -11,9 +11,11 @@ import dev.trimtab.api.rest.transaction.Changes;
 import dev.trimtab.api.table.Faults;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.feature.sims.file.Layout;
@@ -27,9 +29,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /** {@code POST /api/v1/targets/{target}/sims/import}: the body is a vendor's file, and becomes one transaction. */
-record SimImportResource(ReadService reads, Changes changes) {
+record SimImportResource(ReadService reads, TransactionService transactions, Changes changes) {
 
     /** A header, because URLs end up in logs. */
     private static final int GROUPS_MAX = 32;
@@ -82,10 +85,20 @@ record SimImportResource(ReadService reads, Changes changes) {
         List<Operation> operations = List.of(
                 new Operation.Require(site.id(), site.path()),
                 new Operation.Update(site.id(), site.path(), json.value()));
+        var effects = new ImportEffects(site, cards);
+        Function<WriteOptions, CommitResult> commit = how -> effects.addTo(
+                changes.commit(
+                        new Changes.Request(call.principal(), operations, Map.of(site.id(), site.revision()), how)),
+                how.dryRun());
         CommitResult result;
         try {
-            result = changes.commit(
-                    new Changes.Request(call.principal(), operations, Map.of(site.id(), site.revision()), write));
+            if (!write.dryRun()
+                    && !write.consent().lackingFor(effects.resumptions()).isEmpty()) {
+                // The dry run checks the rights first, and lets one refusal name all effects.
+                List<DestructiveEffect> all = commit.apply(write.forDryRun()).effects();
+                transactions.requireConsent(call.principal(), write.consent(), all);
+            }
+            result = commit.apply(write);
         } catch (FailureException e) {
             if (e.failure() instanceof Failure.Invalid invalid) {
                 locate(invalid.violations(), cards, file.faults());

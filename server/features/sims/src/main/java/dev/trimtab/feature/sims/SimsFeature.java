@@ -7,6 +7,7 @@ import dev.trimtab.api.platform.Suspensions;
 import dev.trimtab.api.rest.RestApi;
 import dev.trimtab.contract.sims.SimsApi;
 import dev.trimtab.core.Kernel;
+import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.log.history.SecretHolder;
 import dev.trimtab.core.port.action.Actions;
 import dev.trimtab.feature.sims.erasure.Erasures;
@@ -40,13 +41,21 @@ public record SimsFeature(Kernel kernel, Erasures erasures, BackendService backe
     }
 
     @Override
+    public List<AdmissionCheck> checks() {
+        return List.of(new CardEffects(new LostReports(kernel.store())));
+    }
+
+    @Override
     public List<Advice> advice() {
         return RevealingNames.advice(kernel.targets());
     }
 
     @Override
     public void routes(RestApi api) {
-        api.routes().handle(SimsApi.IMPORT_SIM_CARDS, new SimImportResource(kernel.reads(), api.changes())::post);
+        api.routes()
+                .handle(
+                        SimsApi.IMPORT_SIM_CARDS,
+                        new SimImportResource(kernel.reads(), kernel.transactions(), api.changes())::post);
         var own = new MyDevicesResource(kernel);
         api.routes().answer(SimsApi.LIST_MY_DEVICES, own::list);
         api.routes().answer(SimsApi.REPORT_MY_DEVICE_LOST, own::reportLost);

@@ -60,7 +60,7 @@ final class KeyErasureTest extends SimsFixture {
     @Test
     void everyKeyThatTheCardEverHadIsGoneAndAllElseStays() {
         String later = "b1".repeat(16);
-        ok(rest.put(CARD + "/keys/k", "'" + later + "'"));
+        ok(rest.put(CARD + "/keys/k?allow-effects=replace-keys", "'" + later + "'"));
         ok(rest.put(CARD + "/msisdn", "'4917612345'"));
         retire();
         String past = rest.get("/api/v1/targets/acme/diff?from=1&to=6").text();
@@ -111,7 +111,7 @@ final class KeyErasureTest extends SimsFixture {
 
     @Test
     void changeOfAKeyStaysInTheHistory() {
-        ok(rest.put(CARD + "/keys/k", "'" + "b1".repeat(16) + "'"));
+        ok(rest.put(CARD + "/keys/k?allow-effects=replace-keys", "'" + "b1".repeat(16) + "'"));
         String change = "/api/v1/transactions/" + rest.store.lastIndex();
         retire();
 

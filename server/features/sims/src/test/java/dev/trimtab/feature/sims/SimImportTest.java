@@ -162,6 +162,36 @@ final class SimImportTest extends SimsFixture {
     }
 
     @Test
+    void otherKeysAndAResumptionNeedConsent() {
+        String batch = "IMSI,K,Status\n" + IMSI + "," + K1 + ",active";
+        ok(load("", batch, "Trimtab-Sim-Op", OPC));
+        ok(load("", batch, "Trimtab-Sim-Op", OPC));
+        assertThat(needed(load("", batch, "Trimtab-Sim-Op", K2))).containsExactly("replace-keys");
+        assertThat(needed(rest.put(SITE + "/sim-card/" + first() + "/keys/k", "'" + K2 + "'")))
+                .containsExactly("replace-keys");
+        ok(rest.put(SITE + "/sim-card/" + first() + "/status", "'suspended'"));
+        String before = configuration();
+
+        assertThat(needed(load("", batch, "Trimtab-Sim-Op", OPC))).containsExactly("resume");
+        assertThat(needed(load("", batch, "Trimtab-Sim-Op", K2))).containsExactly("replace-keys", "resume");
+        assertThat(ok(load("&dry-run", batch, "Trimtab-Sim-Op", K2)).findValuesAsText("kind"))
+                .contains("replace-keys", "resume");
+        assertThat(configuration()).isEqualTo(before);
+
+        ok(load("&allow-effects=resume,replace-keys", batch, "Trimtab-Sim-Op", K2));
+        assertThat(configuration()).contains(K2).doesNotContain("suspended");
+    }
+
+    private static List<String> needed(Answer refusal) {
+        assertThat(refusal.status()).as(refusal.text()).isEqualTo(409);
+        return refusal.json()
+                .path("allow-effects")
+                .valueStream()
+                .map(JsonNode::asText)
+                .toList();
+    }
+
+    @Test
     void oneDamagedRowStoresNothing() {
         ok(rest.put(SITE + "/sim-card/door", "{'imsi': '001010000000200', 'iccid': '8900100000000002001'}"));
         String before = configuration();
@@ -222,6 +252,7 @@ final class SimImportTest extends SimsFixture {
         JsonNode right = ok(as("writer", "berlin&dry-run", FILE));
         JsonNode wrong = ok(as("writer", "berlin&dry-run", FILE.replace(K1, K2)));
 
+        assertThat(right.path("effects").findValuesAsText("kind")).containsExactly("replace-keys");
         assertThat(right.at("/cards/hidden").asInt()).isEqualTo(2);
         assertThat(((ObjectNode) wrong).<JsonNode>without("time")).isEqualTo(((ObjectNode) right).without("time"));
     }

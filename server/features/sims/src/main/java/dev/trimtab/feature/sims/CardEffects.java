@@ -1,0 +1,100 @@
+package dev.trimtab.feature.sims;
+
+import dev.trimtab.core.admission.AdmissionCheck;
+import dev.trimtab.core.admission.SnapshotChange;
+import dev.trimtab.core.admission.Verdict;
+import dev.trimtab.core.admission.Write;
+import dev.trimtab.core.authz.Check;
+import dev.trimtab.core.command.DestructiveEffect;
+import dev.trimtab.core.command.DestructiveEffect.Kind;
+import dev.trimtab.core.command.TargetChange;
+import dev.trimtab.core.log.RecordChange;
+import dev.trimtab.model.ModelId;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Names the changes of SIM cards that need consent, and ends the report of a lost card that gets its service back. Source: ADR 178. */
+record CardEffects(LostReports lost) implements AdmissionCheck {
+    private static final int NAMED_MAX = 20;
+
+    @Override
+    public Check place() {
+        return Check.RECORDS;
+    }
+
+    @Override
+    public Verdict check(Write write) {
+        List<RecordChange> records = new ArrayList<>();
+        write.parts().forEach((target, part) -> {
+            if (!write.command().dryRun()
+                    && knowsEffectsIn(part.change().model())
+                    && part.migrated().isEmpty()) {
+                CardChange.of(new SnapshotChange(part.before(), part.after()), part.edits()).stream()
+                        .filter(CardChange::givesService)
+                        .forEach(card -> lost.ending(
+                                        target, card.after(), part.change().revision())
+                                .ifPresent(records::add));
+            }
+        });
+        return new Verdict.Allow(records.stream().distinct().toList());
+    }
+
+    @Override
+    public boolean knowsEffectsIn(ModelId model) {
+        return model.name().equals(SiteCards.MODEL);
+    }
+
+    /** An import from a backend only records the keys that the core uses already. */
+    @Override
+    public List<DestructiveEffect> effects(SnapshotChange trees, TargetChange change) {
+        TargetId target = trees.after().target();
+        boolean isImport =
+                change.lineage().importedFrom() != null && !change.lineage().isUndo();
+        List<DestructiveEffect> keys = new ArrayList<>();
+        List<DestructiveEffect> resumed = new ArrayList<>();
+        for (CardChange card : CardChange.of(trees, change.edits())) {
+            if (!isImport && card.replacesKeys()) {
+                keys.add(effect(
+                        target,
+                        Kind.REPLACE_KEYS,
+                        card.path(),
+                        "replaces the keys of the SIM card " + card.name()
+                                + ", which cannot attach if they are wrong"));
+            }
+            if (card.givesService()) {
+                lost.endedBy(target, card.after(), change.revision())
+                        .ifPresent(report -> resumed.add(effect(
+                                target,
+                                Kind.RESUME,
+                                card.path(),
+                                "resumes the SIM card " + card.name() + ", which " + report.owner()
+                                        + " reported lost at " + report.time())));
+            }
+        }
+        List<DestructiveEffect> all = new ArrayList<>(firstOf(resumed));
+        all.addAll(firstOf(keys));
+        return all;
+    }
+
+    /** Whoever may read the name of the card sees the text. */
+    static DestructiveEffect effect(TargetId target, Kind kind, Path card, String text) {
+        return new DestructiveEffect(target, "", "", kind, card.child("sim-id"), text);
+    }
+
+    /** Of effects of one kind, the first few and one that counts the rest. */
+    static List<DestructiveEffect> firstOf(List<DestructiveEffect> effects) {
+        if (effects.size() <= NAMED_MAX) {
+            return effects;
+        }
+        List<DestructiveEffect> first = new ArrayList<>(effects.subList(0, NAMED_MAX));
+        first.add(effects.getLast().saying("does the same to " + (effects.size() - NAMED_MAX) + " more SIM cards"));
+        return first;
+    }
+
+    @Override
+    public boolean onlySuspends(SnapshotChange trees, TargetChange change) {
+        return !change.edits().isEmpty() && change.edits().stream().allMatch(CardSuspensions::keepsKeys);
+    }
+}
