@@ -17,4 +17,9 @@ export class Git {
   sync(name: string): Promise<Repository> {
     return this.http.post(url('/api/v1/repositories/{name}/sync', { name }), { acceptRewrite: false });
   }
+
+  /** The server refuses it at first and lists the effects, which the person is then asked about. */
+  accept(name: string, commit: string): Promise<Repository> {
+    return this.http.post(url('/api/v1/repositories/{name}/accept', { name }), undefined, { commit });
+  }
 }

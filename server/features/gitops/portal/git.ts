@@ -55,4 +55,9 @@ export class GitPage {
     await this.attempt.run(() => this.git.sync(name));
     this.all.reload();
   }
+
+  protected async accept(name: string, commit: string): Promise<void> {
+    await this.attempt.run(() => this.git.accept(name, commit));
+    this.all.reload();
+  }
 }

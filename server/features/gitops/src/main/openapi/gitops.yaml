@@ -80,6 +80,26 @@ paths:
           content:
             application/json: {schema: {$ref: '#/components/schemas/Repository'}}
         '403': {$ref: '#/components/responses/Denied'}
+  /api/v1/repositories/{name}/accept:
+    parameters: *repository
+    post:
+      operationId: acceptCommit
+      x-right: administers
+      tags: [git]
+      summary: Apply the commit that waits because of its destructive effects
+      description: >-
+        For those who may change all of the waiting targets. Unless `allow-effects` has each kind, the answer is 409 and lists the effects.
+      parameters:
+        - {name: commit, in: query, required: true, description: As in the state's unaccepted-commit., schema: {type: string, maxLength: 64}}
+        - {$ref: '#/components/parameters/allow-effects'}
+      responses:
+        <<: *read-one
+        '200':
+          description: The state afterwards, which may have an error.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Repository'}}
+        '403': {$ref: '#/components/responses/Denied'}
+        '409': {$ref: '#/components/responses/Conflict'}
   /api/v1/repositories/{name}/webhook:
     parameters: *repository
     post:
@@ -264,6 +284,7 @@ components:
       properties:
         seen-commit: {type: string}
         applied-commit: {type: string}
+        unaccepted-commit: {type: string, description: The commit that waits until a person accepts its effects.}
         written-transaction: {type: string}
         fetched: {type: string, format: date-time}
         last-error: {type: string}

@@ -174,6 +174,7 @@ final class RefusalsTest {
         "POST,   /api/v1/plans/apply,                              409, 404",
         "GET,    /api/v1/repositories,                             200, 200",
         "POST,   /api/v1/repositories/absent/sync,                 404, 404",
+        "POST,   /api/v1/repositories/absent/accept,               404, 404",
         "GET,    /api/v1/sealing-key,                              200, 200",
         "GET,    /api/v1/sealing-key/private,                      403, 403",
         "POST,   /api/v1/sealing-key/private,                      403, 403",

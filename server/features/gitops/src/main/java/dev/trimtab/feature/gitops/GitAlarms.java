@@ -24,8 +24,9 @@ import java.util.stream.Collectors;
 
 /** Repositories that cannot be followed or written, and latched values that somebody has to look at. */
 record GitAlarms(GitOps gitOps, Supplier<Repositories> configured) implements AlarmSource {
-    private static final AlarmType ERROR =
-            new AlarmType("git-error", "Correct the file that it names, or the repository's address and credentials.");
+    private static final AlarmType ERROR = new AlarmType(
+            "git-error",
+            "Correct the file that it names, or the repository's address and credentials. Accept or revert a commit that waits.");
     private static final AlarmType LATCH =
             new AlarmType("latch-alert", "Look at the latched value, and set it or its policy.");
     private static final AlarmType PLAIN =

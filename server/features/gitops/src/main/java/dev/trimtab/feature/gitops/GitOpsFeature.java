@@ -126,6 +126,7 @@ public final class GitOpsFeature implements Feature {
         var repositories = new RepositoryResource(gitOps);
         routes.answerJson(GitopsApi.LIST_REPOSITORIES, repositories::list);
         routes.answerJson(GitopsApi.SYNC_REPOSITORY, repositories::sync);
+        routes.answerJson(GitopsApi.ACCEPT_COMMIT, repositories::accept);
         routes.handle(GitopsApi.NOTIFY_REPOSITORY, call -> repositories.webhook(call.ctx()));
         routes.answer(GitopsApi.GET_PUBLIC_KEY, _ -> new PublicKeyDto(gitOps.publicKey()));
         routes.answer(GitopsApi.GET_SEALING_KEY, call -> new SealingKeyDto(gitOps.sealingKeys(call.principal())));

@@ -8,6 +8,7 @@ import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.command.Consent;
 import dev.trimtab.core.log.history.VisibleChanges;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.read.VisibleTarget;
@@ -31,6 +32,7 @@ import dev.trimtab.feature.gitops.repository.GitCopies;
 import dev.trimtab.feature.gitops.repository.Recovery;
 import dev.trimtab.feature.gitops.repository.RepositoryController;
 import dev.trimtab.feature.gitops.repository.Services;
+import dev.trimtab.feature.gitops.repository.Unaccepted;
 import dev.trimtab.feature.gitops.settings.Repositories;
 import dev.trimtab.feature.gitops.settings.RepositorySettings;
 import dev.trimtab.model.TargetId;
@@ -165,9 +167,7 @@ public final class GitOps implements AutoCloseable {
 
     /** Fetches, applies and writes now, and returns when that is over. */
     public RepositoryController sync(Principal principal, String name, boolean acceptRewrite) {
-        if (repositories(principal).stream().noneMatch(one -> one.subject().equals(name))) {
-            throw new Failure.NotFound("there is no repository " + name).asException();
-        }
+        requireVisible(principal, name);
         if (acceptRewrite) {
             requireAdministrator(principal, "accept a rewritten branch");
         }
@@ -188,6 +188,34 @@ public final class GitOps implements AutoCloseable {
                         .isPresent()
                 ? sync(principal, name, false)
                 : controller;
+    }
+
+    private void requireVisible(Principal principal, String name) {
+        if (repositories(principal).stream().noneMatch(one -> one.subject().equals(name))) {
+            throw new Failure.NotFound("there is no repository " + name).asException();
+        }
+    }
+
+    /** Applies the commit that waits for consent, and returns when that is over. */
+    public RepositoryController accept(Principal principal, String name, String commit, Consent consent) {
+        requireVisible(principal, name);
+        RepositoryController controller = controller(name);
+        Unaccepted waiting = controller
+                .unaccepted()
+                .filter(one -> one.commit().equals(commit))
+                .orElseThrow(() -> new Failure.FailedPrecondition(
+                                "that commit does not wait for consent; 'trimtab git' shows what does")
+                        .asException());
+        if (!waiting.byTarget().keySet().stream()
+                .allMatch(target ->
+                        authorizer.decide(principal, Action.WRITE, target).isEverything())) {
+            throw new Failure.Denied(principal.subject()
+                            + " may not change all of the targets that wait, and so not accept the commit")
+                    .asException();
+        }
+        services.transactions().requireConsent(principal, consent, waiting.effects());
+        controller.accept(waiting);
+        return sync(principal, name, false);
     }
 
     /**

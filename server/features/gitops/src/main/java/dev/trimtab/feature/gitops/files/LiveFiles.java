@@ -109,18 +109,27 @@ public record LiveFiles(VisibleTarget visible, Claims claims) {
 
     /** Whether the reader may not see something that the model allows at or below a path. It says nothing of what is configured. */
     public boolean hides(Path path) {
-        return root().descendant(path)
-                .map(schema -> hides(schema, path))
-                .orElseGet(() -> !visible.visibility().seesAllOf(path));
+        return hides(visible.visibility(), path);
     }
 
-    private boolean hides(SchemaNode schema, Path path) {
-        return !visible.visibility().seesAllOf(path)
+    /** As {@link #hides}, but for entries whose keys are secret. Files have placeholders for those. */
+    public boolean hidesValues(Path path) {
+        return hides(visible.visibility().withSecretEntries(), path);
+    }
+
+    private boolean hides(Visibility visibility, Path path) {
+        return root().descendant(path)
+                .map(schema -> hides(visibility, schema, path))
+                .orElseGet(() -> !visibility.seesAllOf(path));
+    }
+
+    private static boolean hides(Visibility visibility, SchemaNode schema, Path path) {
+        return !visibility.seesAllOf(path)
                 && (Values.isLeaf(schema)
-                        || !visible.visibility().visible(path)
+                        || !visibility.visible(path)
                         || schema.children().stream()
                                 .filter(child -> child.config() && !child.name().startsWith("@"))
-                                .anyMatch(child -> hides(child, path.child(Values.name(child)))));
+                                .anyMatch(child -> hides(visibility, child, path.child(Values.name(child)))));
     }
 
     /** Whether the reader would see a node if it were there. A masked secret is shown without its annotations. */

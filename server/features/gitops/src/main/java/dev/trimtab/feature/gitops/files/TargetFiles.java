@@ -64,6 +64,32 @@ public final class TargetFiles {
                 .toList();
     }
 
+    /**
+     * The files that say that they come from a partial export. What they lack is no evidence of a deletion.
+     *
+     * @param base files that were applied, and need not be read again; null for none
+     */
+    public List<FileException.Fault> partial(@Nullable TargetFiles base) {
+        return (base == null ? new TreeSet<>(names()) : differingFrom(base))
+                .stream()
+                        .filter(this::isPartial)
+                        .map(name -> masked(new FileException.Fault(
+                                target + "/" + name,
+                                1,
+                                "it comes from a partial export, so applying it would delete what its author may not"
+                                        + " read. Export the target with an account that may read everything")))
+                        .toList();
+    }
+
+    /** Whether a file has the {@link PartialMark}. False if it is no text, which is a fault of its own. */
+    public boolean isPartial(String name) {
+        try {
+            return PartialMark.isIn(text(files.get(name)));
+        } catch (DocumentException _) {
+            return false;
+        }
+    }
+
     /** For whoever reads: throws a {@link FileException} with what is {@link #unread}. */
     public void requireComplete() {
         requireNone(unread());

@@ -16,6 +16,7 @@ import dev.trimtab.feature.gitops.files.Layout;
 import dev.trimtab.feature.gitops.files.LiveFiles;
 import dev.trimtab.feature.gitops.files.Merge;
 import dev.trimtab.feature.gitops.files.ParsedFile;
+import dev.trimtab.feature.gitops.files.PartialMark;
 import dev.trimtab.feature.gitops.files.SealingKeys;
 import dev.trimtab.feature.gitops.files.SecretEntries;
 import dev.trimtab.feature.gitops.files.TargetFiles;
@@ -88,7 +89,7 @@ public record Exporter(ReadService reads, Authorities authorities, SealingKeys k
         var old = new TargetFiles(live.target(), live.root(), folder, keys);
         old.requireNoLinks();
         export.targets().add(live.target());
-        if (live.hides(Path.ROOT) && !live.visible().isWhole()) {
+        if (live.hidesValues(Path.ROOT)) {
             export.partial().add(live.target());
         }
         Multimap<Path, Path> hidden = Multimaps.index(
@@ -99,7 +100,10 @@ public record Exporter(ReadService reads, Authorities authorities, SealingKeys k
         live.files().forEach((name, top) -> {
             Map<String, String> texts;
             try {
-                texts = texts(live, top, old, hidden.get(top), export);
+                texts = new TreeMap<>(texts(live, top, old, hidden.get(top), export));
+                // An earlier file keeps the values that this reader does not see, so it is as whole as it was.
+                boolean lacksValues = live.hidesValues(top) && (old.id(name) == null || old.isPartial(name));
+                texts.computeIfPresent(name, (_, text) -> PartialMark.set(text, lacksValues));
                 if (top.isRoot()) {
                     old.former().forEach(former -> export.gone().add(live.target() + "/" + former));
                 }

@@ -139,6 +139,7 @@ public record Planner(
             files.requireComplete();
             return;
         }
+        List<FileException.Fault> partial = prunes && !live.hidesValues(Path.ROOT) ? files.partial(null) : List.of();
         Authority authority = authorities.of(live.target());
         PolicyDecision writer = visible.authorizer().effective(principal, Action.PROPOSE, live.target());
         AllocatedLeaves allocated = authorities.allocated(live.target());
@@ -158,6 +159,9 @@ public record Planner(
             if (place.theirs() == null && (!prunes || live.isClaimed(place.path()))) {
                 plan.notes().kept().add(new Place(live.target(), files.masked(place.path())));
                 return prunes ? Merge.Choice.DESCEND : Merge.Choice.OURS;
+            }
+            if (place.theirs() == null && !partial.isEmpty()) {
+                throw new FileException(partial);
             }
             if (place.ours() != null && place.theirs() != null && live.isSecret(place.path())) {
                 plan.notes().secrets().add(new Place(live.target(), files.masked(place.path())));

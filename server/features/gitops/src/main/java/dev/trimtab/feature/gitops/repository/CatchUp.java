@@ -2,6 +2,7 @@ package dev.trimtab.feature.gitops.repository;
 
 import dev.trimtab.adapter.git.Remote;
 import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.core.command.Consent;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.feature.gitops.settings.RepositorySettings;
 import dev.trimtab.model.TargetId;
@@ -24,6 +25,7 @@ final class CatchUp {
     private final RepositorySettings repository;
     private final Remote remote;
     private final Checkout head;
+    private final Consent accepted;
     private final LeftOut leftOut = new LeftOut();
     private final Set<String> notApplied = new TreeSet<>();
     private Position position;
@@ -35,12 +37,19 @@ final class CatchUp {
         WAITS
     }
 
-    CatchUp(Services services, RepositorySettings repository, Remote remote, Position before, Checkout head) {
+    CatchUp(
+            Services services,
+            RepositorySettings repository,
+            Remote remote,
+            Position before,
+            Checkout head,
+            Consent accepted) {
         this.services = services;
         this.repository = repository;
         this.remote = remote;
         this.position = before;
         this.head = head;
+        this.accepted = accepted;
     }
 
     /** The places that the replayed commits change although Trimtab owns them. */
@@ -72,6 +81,7 @@ final class CatchUp {
     private CommitImport rest(boolean marksReverts) {
         return new CommitImport(services, repository, remote, position, head, false)
                 .without(leftOut)
+                .accepting(accepted)
                 .markingReverts(marksReverts);
     }
 
@@ -132,6 +142,14 @@ final class CatchUp {
             leftOut.addAll(refused);
             return Outcome.WAITS;
         }
+        if (refused.has(target, LeftOut.Cause.CONSENT)) {
+            // One acceptance lets all waiting commits through, so it has to name the effects of all.
+            Set<DestructiveEffect> all =
+                    new LinkedHashSet<>(refused.unaccepted().getOrDefault(target, List.of()));
+            all.addAll(rest(false).tryOut().effectsOf(target));
+            leftOut.addUnaccepted(target, List.copyOf(all), repository.name());
+            return Outcome.WAITS;
+        }
         if (refused.has(target)) {
             return Outcome.SKIPPED;
         }
@@ -148,7 +166,9 @@ final class CatchUp {
     }
 
     private CommitImport importOf(TargetId target, MendedFiles files) {
-        return new CommitImport(services, repository, remote, position, files.checkout(), true).only(target);
+        return new CommitImport(services, repository, remote, position, files.checkout(), true)
+                .only(target)
+                .accepting(accepted);
     }
 
     private List<Backlog.Step> steps(TargetId target) throws BackendException {

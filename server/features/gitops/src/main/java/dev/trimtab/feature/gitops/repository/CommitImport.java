@@ -9,10 +9,14 @@ import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.command.BlockedException;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.Consent;
+import dev.trimtab.core.command.ConsentRequiredException;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Mistake;
 import dev.trimtab.core.command.MistakesException;
+import dev.trimtab.core.command.Objection;
 import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.command.TargetLockedException;
 import dev.trimtab.core.log.RecordChange;
 import dev.trimtab.engine.failure.Failure;
@@ -24,6 +28,7 @@ import dev.trimtab.feature.gitops.settings.RepositorySettings;
 import dev.trimtab.model.TargetId;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +53,7 @@ final class CommitImport {
     private @Nullable TargetId only;
     private boolean marksReverts = true;
     private boolean asksForAll;
+    private Consent accepted = Consent.NONE;
 
     /** @param isWhole whether all of Git's values are brought back, and not only those that the commit changes */
     CommitImport(
@@ -77,6 +83,12 @@ final class CommitImport {
         return this;
     }
 
+    /** Allows what a person has accepted, beside the repository's standing consent. */
+    CommitImport accepting(Consent given) {
+        accepted = given;
+        return this;
+    }
+
     CommitImport markingReverts(boolean marks) {
         marksReverts = marks;
         return this;
@@ -96,7 +108,9 @@ final class CommitImport {
         if (!leftOut.targets().removeAll(together)) {
             return after;
         }
-        CommitImport rest = new CommitImport(services, repository, remote, after, checkout, false).without(leftOut);
+        CommitImport rest = new CommitImport(services, repository, remote, after, checkout, false)
+                .without(leftOut)
+                .accepting(accepted);
         rest.asksForAll = true;
         after = rest.run();
         leftOut.addAll(rest.leftOut);
@@ -129,9 +143,7 @@ final class CommitImport {
                 return new Result(after, List.of());
             }
             Credit credit = credit(plan);
-            Optional<CommitResult> result = commit(
-                    plan,
-                    new Command(
+            Command command = new Command(
                             principal(credit, all),
                             plan.operations(),
                             credit.comment(),
@@ -139,7 +151,14 @@ final class CommitImport {
                             Map.of(),
                             isDryRun,
                             isDryRun ? List.of() : records(plan, after),
-                            marksReverts && reverts(plan) ? Source.GIT_REVERT : Source.GIT));
+                            marksReverts && reverts(plan) ? Source.GIT_REVERT : Source.GIT)
+                    .allowing(Objects.requireNonNull(repository.follow())
+                            .consent()
+                            .and(accepted));
+            if (!isDryRun && !deletesNothingUnasked(plan, command)) {
+                continue;
+            }
+            Optional<CommitResult> result = commit(plan, command);
             if (result.isPresent()) {
                 if (!isDryRun) {
                     restored(plan);
@@ -149,12 +168,62 @@ final class CommitImport {
         }
     }
 
+    /** False if the first sync of a target would delete something, or is refused. No standing consent covers such a deletion. */
+    private boolean deletesNothingUnasked(Plan plan, Command command) {
+        List<TargetId> first =
+                plan.writers().stream().filter(planner::isFirstSync).toList();
+        if (first.isEmpty() || accepted.allows(DestructiveEffect.Kind.DELETE)) {
+            return true;
+        }
+        CommitResult tried = commit(plan, command.asDryRun()).orElse(null);
+        if (tried == null) {
+            return false;
+        }
+        for (Objection objection : tried.objections()) {
+            // A pending commit may be cancelled, and take away what would be deleted.
+            if (objection instanceof Objection.Denial denial
+                    && denial.refusal() instanceof TargetLockedException lock) {
+                leftOut.addLocked(writers(plan, List.of(lock.target())), lock.failure());
+                return false;
+            }
+        }
+        if (!tried.objections().isEmpty()) {
+            return true; // it goes to approvers, who see the deletions in the request
+        }
+        boolean deletesNothing = true;
+        for (TargetId target : first) {
+            TargetChange change = tried.targets().get(target);
+            List<DestructiveEffect> effects = new ArrayList<>(
+                    change == null
+                            ? List.of()
+                            : FirstDeletions.of(
+                                    target,
+                                    change,
+                                    Objects.requireNonNull(plan.files().get(target))));
+            if (!effects.isEmpty()) {
+                command.consent().lackingFor(tried.effects()).stream()
+                        .filter(effect -> cause(effect).equals(target))
+                        .forEach(effects::add);
+                leftOut.addUnaccepted(target, effects, repository.name());
+                deletesNothing = false;
+            }
+        }
+        return deletesNothing;
+    }
+
     /** Empty if it is refused; the next plan then lacks the targets that were in the way. */
     private Optional<CommitResult> commit(Plan plan, Command command) {
         try {
             return Optional.of(services.transactions().commit(command));
         } catch (MistakesException e) {
             planner.refused(plan, e.mistakes());
+        } catch (ConsentRequiredException e) {
+            Map<TargetId, List<DestructiveEffect>> byWriter = new HashMap<>();
+            e.effects()
+                    .forEach(effect -> writers(plan, List.of(cause(effect)))
+                            .forEach(writer -> byWriter.computeIfAbsent(writer, _ -> new ArrayList<>())
+                                    .add(effect)));
+            byWriter.forEach((writer, effects) -> leftOut.addUnaccepted(writer, effects, repository.name()));
         } catch (TargetLockedException e) {
             leftOut.addLocked(writers(plan, List.of(e.target())), e.failure());
         } catch (FailureException e) {

@@ -160,6 +160,11 @@ final class CommitPlanner {
         return !base(before.commit).folder(target).hasSameFiles(checkout.folder(target));
     }
 
+    /** Whether a target exists, and has got no commit yet. */
+    boolean isFirstSync(TargetId target) {
+        return services.targets().find(target).isPresent() && baseOf(target).isEmpty();
+    }
+
     /** The commit that a target has got last; empty if it has got none, whatever an earlier target of its name had. */
     private String baseOf(TargetId target) {
         return unrestored.contains(target) || services.targets().find(target).isEmpty() ? "" : before.base(target);
@@ -202,6 +207,11 @@ final class CommitPlanner {
             return;
         }
         TargetFiles base = baseCommit.isEmpty() ? null : base(baseCommit).files(target, live.root());
+        List<FileException.Fault> partial = files.partial(base);
+        if (!partial.isEmpty()) {
+            leftOut.add(target, partial);
+            return;
+        }
         plan.files().put(target, files);
         try {
             Authority authority = services.authorities().of(target);

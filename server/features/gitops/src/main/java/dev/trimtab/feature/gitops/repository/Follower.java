@@ -3,12 +3,18 @@ package dev.trimtab.feature.gitops.repository;
 import dev.trimtab.adapter.git.Remote;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
+import dev.trimtab.core.command.Consent;
+import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.feature.gitops.files.FileException;
 import dev.trimtab.feature.gitops.settings.RepositorySettings;
 import dev.trimtab.model.TargetId;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Applies the commits of a branch, one after the other. Not thread-safe. */
 final class Follower {
@@ -23,6 +29,8 @@ final class Follower {
     private final Writer writer;
     private final OpenRequests requests;
     private final List<String> signingKeys;
+    private final AtomicReference<@Nullable Unaccepted> accepted = new AtomicReference<>();
+    private volatile @Nullable Unaccepted unaccepted;
     private LeftOut leftOut = new LeftOut();
     private List<FileException.Fault> faults = List.of();
     private List<String> notApplied = List.of();
@@ -47,6 +55,16 @@ final class Follower {
         return notApplied;
     }
 
+    /** Any thread may ask. */
+    Optional<Unaccepted> unaccepted() {
+        return Optional.ofNullable(unaccepted);
+    }
+
+    /** The next round applies it, unless a new commit has changed the files. Any thread may call it. */
+    void accept(Unaccepted seen) {
+        accepted.set(seen);
+    }
+
     void compareAll() {
         comparesAll = true;
     }
@@ -58,6 +76,7 @@ final class Follower {
      * @throws BackendRefusedException if the branch has been rewritten or deleted
      */
     Position follow(Position from, String head, boolean retries) throws BackendException {
+        Unaccepted seen = accepted.getAndSet(null);
         if (!from.commit.isEmpty() && (head.isEmpty() || !remote.leadsTo(from.commit, head))) {
             throw new BackendRefusedException("the branch " + repository.branch()
                     + (head.isEmpty() ? " is gone" : " was rewritten, and no longer has commit " + from.commit)
@@ -73,12 +92,17 @@ final class Follower {
         Position position = from;
         List<String> commits = from.commit.isEmpty() ? List.of(head) : remote.between(from.commit, head);
         for (String commit : commits) {
-            position = apply(position, commit);
+            position = apply(position, commit, Consent.NONE);
         }
         boolean isWaitedFor = !position.behind.isEmpty()
                 || !new UnreadTargets(services, repository).all().isEmpty();
-        if (commits.isEmpty() && isWaitedFor && (comparesAll || retries)) {
-            position = apply(position, head);
+        if (seen != null
+                && unaccepted()
+                        .filter(now -> now.commit().equals(seen.commit()))
+                        .isPresent()) {
+            position = apply(position, head, Consent.to(seen.effects()));
+        } else if (commits.isEmpty() && isWaitedFor && (comparesAll || retries)) {
+            position = apply(position, head, Consent.NONE);
         }
         if (comparesAll && !position.isUnsigned) {
             // After the commits, which may have the values of an override, and in a transaction that is none of theirs.
@@ -88,11 +112,12 @@ final class Follower {
         return position;
     }
 
-    private Position apply(Position before, String commit) throws BackendException {
+    private Position apply(Position before, String commit, Consent consent) throws BackendException {
         boolean isTrusted = signingKeys.isEmpty() || (commit.equals(before.commit) && !before.isUnsigned);
         Optional<String> problem = isTrusted ? Optional.empty() : remote.signatureProblem(commit, signingKeys);
         if (problem.isPresent()) {
             faults = List.of(new FileException.Fault("commit " + commit, 0, problem.get()));
+            unaccepted = null;
             Position after = before.copy();
             services.targetsOf(repository).forEach(target -> after.leaveBehind(target, before, commit));
             after.isUnsigned = true;
@@ -100,7 +125,8 @@ final class Follower {
             after.save(services.store(), repository.name());
             return after;
         }
-        var catchUp = new CatchUp(services, repository, remote, before, new Checkout(remote, services.keys(), commit));
+        var catchUp = new CatchUp(
+                services, repository, remote, before, new Checkout(remote, services.keys(), commit), consent);
         CommitImport work = catchUp.run();
         Position after = run(work);
         if (!commit.equals(before.commit)) {
@@ -126,6 +152,22 @@ final class Follower {
         leftOut = work.planner().leftOut();
         faults = leftOut.faults().stream().limit(SHOWN_MAX).toList();
         requests.keepForCommits(leftOut);
+        Map<TargetId, List<DestructiveEffect>> waiting = leftOut.unaccepted();
+        unaccepted =
+                waiting.isEmpty() ? null : new Unaccepted(firstWithSameFiles(waiting.keySet(), after.commit), waiting);
         return after;
+    }
+
+    /** Write-back and the commits for other targets move the branch, and must not void what a person is about to accept. */
+    private String firstWithSameFiles(Set<TargetId> targets, String commit) throws BackendException {
+        Unaccepted earlier = unaccepted;
+        if (earlier == null || !earlier.byTarget().keySet().equals(targets)) {
+            return commit;
+        }
+        var then = new Checkout(remote, services.keys(), earlier.commit());
+        var now = new Checkout(remote, services.keys(), commit);
+        return targets.stream().allMatch(target -> then.folder(target).hasSameFiles(now.folder(target)))
+                ? earlier.commit()
+                : commit;
     }
 }

@@ -1,5 +1,8 @@
 package dev.trimtab.feature.gitops.repository;
 
+import com.google.common.collect.Maps;
+import dev.trimtab.core.command.ConsentRequiredException;
+import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Mistake;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.feature.gitops.files.FileException;
@@ -33,10 +36,17 @@ final class LeftOut {
         PROTECTION,
         LOCK,
         /** An open request for approval. */
-        REQUEST
+        REQUEST,
+        /** Destructive effects that nobody has accepted. */
+        CONSENT
     }
 
-    private record Reason(Cause cause, List<FileException.Fault> faults, String request) {}
+    private record Reason(
+            Cause cause, List<FileException.Fault> faults, String request, List<DestructiveEffect> effects) {
+        Reason(Cause cause, List<FileException.Fault> faults, String request) {
+            this(cause, faults, request, List.of());
+        }
+    }
 
     void add(TargetId target, List<FileException.Fault> faults) {
         reasons.put(target, new Reason(Cause.FAULT, faults, ""));
@@ -52,6 +62,20 @@ final class LeftOut {
 
     void addUnapproved(Collection<TargetId> targets, Failure.ApprovalRequired reason) {
         add(targets, reason.request().isEmpty() ? Cause.FAULT : Cause.REQUEST, reason.message(), reason.request());
+    }
+
+    void addUnaccepted(TargetId target, List<DestructiveEffect> effects, String repository) {
+        String text = "the commit waits until a person accepts its effects, with 'trimtab git accept " + repository
+                + "'. " + ConsentRequiredException.summary(effects);
+        reasons.put(
+                target,
+                new Reason(Cause.CONSENT, List.of(new FileException.Fault(target.value(), 0, text)), "", effects));
+    }
+
+    /** The effects that wait for a person, by the target whose files cause them. */
+    Map<TargetId, List<DestructiveEffect>> unaccepted() {
+        return new TreeMap<>(Maps.transformValues(
+                Maps.filterValues(reasons, reason -> reason.cause() == Cause.CONSENT), Reason::effects));
     }
 
     private void add(Collection<TargetId> targets, Cause cause, String text, String request) {
@@ -130,9 +154,11 @@ final class LeftOut {
         return reason == null ? List.of() : reason.faults();
     }
 
-    /** Whether a request is still of use. Behind a lock nobody can tell. */
+    /** Whether a request is still of use. Behind a lock nobody can tell, and an approved one may wait for consent. */
     boolean needs(ChangeRequest request) {
         return reasons.values().stream().anyMatch(one -> one.request().equals(request.id()))
-                || request.targets().stream().anyMatch(target -> has(new TargetId(target), Cause.LOCK));
+                || request.targets().stream()
+                        .map(TargetId::new)
+                        .anyMatch(target -> has(target, Cause.LOCK) || has(target, Cause.CONSENT));
     }
 }

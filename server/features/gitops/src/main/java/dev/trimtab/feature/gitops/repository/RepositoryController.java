@@ -92,6 +92,16 @@ public final class RepositoryController implements Controller {
         return rounds.plainSecrets();
     }
 
+    /** What waits until a person accepts it. */
+    public Optional<Unaccepted> unaccepted() {
+        return rounds.unaccepted();
+    }
+
+    /** Lets the next round apply it, unless its files have changed by then. */
+    public void accept(Unaccepted seen) {
+        rounds.accept(seen);
+    }
+
     /** How many latched leaves need attention. */
     public long alerts() {
         return alerts;

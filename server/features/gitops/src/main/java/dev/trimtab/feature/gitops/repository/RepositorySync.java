@@ -85,6 +85,14 @@ final class RepositorySync {
         return latcher.alerts();
     }
 
+    Optional<Unaccepted> unaccepted() {
+        return follower.unaccepted();
+    }
+
+    void accept(Unaccepted seen) {
+        follower.accept(seen);
+    }
+
     Optional<List<String>> plainSecrets() {
         return plainSecrets.found();
     }
@@ -231,6 +239,7 @@ final class RepositorySync {
                                 && writer.faults().isEmpty()
                         ? Long.toString(position.written)
                         : "");
+        unaccepted().ifPresent(waiting -> next.put("unaccepted-commit", waiting.commit()));
         RepositoryState.putIfAny(next, "fetched", fetched);
         List<FileException.Fault> faults = Stream.concat(follower.faults().stream(), writer.faults().stream())
                 .limit(Follower.SHOWN_MAX)

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.RequestAudit;
+import dev.trimtab.api.rest.http.WriteOptions;
 import dev.trimtab.contract.Wire;
 import dev.trimtab.contract.gitops.PublicKeyDto;
 import dev.trimtab.contract.gitops.RepositoriesDto;
@@ -13,6 +14,7 @@ import dev.trimtab.contract.gitops.RepositoryDto;
 import dev.trimtab.contract.gitops.RepositoryStateDto;
 import dev.trimtab.contract.gitops.SealingKeyDto;
 import dev.trimtab.contract.gitops.SyncRequestDto;
+import dev.trimtab.core.command.Consent;
 import dev.trimtab.document.Sealed;
 import dev.trimtab.feature.gitops.control.GitOps;
 import dev.trimtab.feature.gitops.files.SealingKeys;
@@ -36,6 +38,14 @@ public record RepositoryResource(GitOps gitOps) {
         boolean acceptRewrite = call.body().acceptRewriteOr(false);
         RequestAudit.note(call.ctx(), acceptRewrite ? "accepts a rewritten branch" : "");
         return json(gitOps.sync(call.principal(), call.param("name"), acceptRewrite));
+    }
+
+    public JsonNode accept(Call<?> call) {
+        String commit = call.query().text("commit", "");
+        Consent consent = WriteOptions.consent(call.query());
+        RepositoryController after = gitOps.accept(call.principal(), call.param("name"), commit, consent);
+        RequestAudit.note(call.ctx(), "accepts the commit " + commit + " with the effects " + consent);
+        return json(after);
     }
 
     /** Its state is data of the model {@code system}, and is sent as it is. */

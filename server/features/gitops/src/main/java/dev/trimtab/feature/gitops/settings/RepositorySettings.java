@@ -3,6 +3,7 @@ package dev.trimtab.feature.gitops.settings;
 import dev.trimtab.access.ownership.Owner;
 import dev.trimtab.adapter.git.GitSettings;
 import dev.trimtab.core.authz.RulePattern;
+import dev.trimtab.core.command.Consent;
 import dev.trimtab.core.feed.Binds;
 import dev.trimtab.core.feed.Setting;
 import dev.trimtab.model.TargetId;
@@ -40,10 +41,21 @@ public record RepositorySettings(
     }
 
     /** How commits become transactions. */
-    public record Follow(String role, List<String> signingKeys, boolean proposes, Set<String> referredTargets) {
+    public record Follow(
+            String role, List<String> signingKeys, boolean proposes, Set<String> referredTargets, Consent consent) {
         @Binds
-        static Follow of(String role, Set<String> signingKeys, String onWrite, Set<String> referredTargets) {
-            return new Follow(role, List.copyOf(signingKeys), onWrite.equals("propose"), referredTargets);
+        static Follow of(
+                String role,
+                Set<String> signingKeys,
+                String onWrite,
+                Set<String> referredTargets,
+                Set<String> allowEffects) {
+            return new Follow(
+                    role,
+                    List.copyOf(signingKeys),
+                    onWrite.equals("propose"),
+                    referredTargets,
+                    Consent.parse(allowEffects));
         }
     }
 

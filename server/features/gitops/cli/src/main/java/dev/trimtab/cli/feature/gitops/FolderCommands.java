@@ -82,7 +82,7 @@ final class FolderCommands {
                         export.masked())
                 .addEach(
                         "the export of {} is partial: what you may not read stays as the files had it, and is missing in new files."
-                                + " Following them, or 'plan --prune', would delete it",
+                                + " Those files say so, and a server does not follow them",
                         export.partialOrEmpty())
                 .addEach(
                         "{}; it is left as it is, because it may have values that you do not see. An administrator's export replaces it",

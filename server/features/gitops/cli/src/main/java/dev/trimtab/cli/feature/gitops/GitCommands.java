@@ -1,6 +1,8 @@
 package dev.trimtab.cli.feature.gitops;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.cli.client.Call;
+import dev.trimtab.cli.common.ConsentOption;
 import dev.trimtab.cli.common.ExitCode;
 import dev.trimtab.cli.common.Terminal;
 import dev.trimtab.cli.config.SavedPlan;
@@ -10,12 +12,16 @@ import dev.trimtab.cli.grammar.Job;
 import dev.trimtab.cli.grammar.Names;
 import dev.trimtab.cli.grammar.ShowVerb;
 import dev.trimtab.cli.grammar.TopCommand;
+import dev.trimtab.client.ApiClient;
+import dev.trimtab.client.WrongInputException;
 import dev.trimtab.contract.gitops.GitopsApi;
 import dev.trimtab.contract.gitops.RecoveryRequestDto;
+import dev.trimtab.contract.gitops.RepositoryDto;
 import dev.trimtab.contract.gitops.SyncRequestDto;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** The feature's commands, and the verbs of {@code git}. */
 public final class GitCommands implements FeatureCommands {
@@ -47,6 +53,10 @@ public final class GitCommands implements FeatureCommands {
         sync(git.verb(
                 "sync",
                 "Fetches, applies and writes back now. The exit code is 1 if the repository has an error afterwards."));
+        accept(
+                git.verb(
+                        "accept",
+                        "Applies the commit that waits because of its destructive effects. Without consent, it lists the effects."));
         release(git.verb(
                 "release",
                 "Resumes delivery and write-back for a target that a recovery did not restore. For administrators only.",
@@ -59,11 +69,35 @@ public final class GitCommands implements FeatureCommands {
         var name = sync.argument("NAME", "the repository");
         var rewrite = sync.flag(
                 "--accept-rewrite",
-                "accepts a rewritten branch: values that Git owns are deleted if the branch lacks them");
+                "accepts a rewritten branch. If it lacks values that Git owns, their deletion waits for 'git accept'");
         sync.prints(
                 _ -> Call.of(GitopsApi.SYNC_REPOSITORY, name.get()).body(new SyncRequestDto(rewrite.get())),
                 GitText::repository,
                 repository -> repository.state().lastError() == null ? ExitCode.OK : ExitCode.REFUSED);
+    }
+
+    private static void accept(Declaration accept) {
+        var name = accept.argument("NAME", "the repository");
+        var commit = accept.option("--commit ID", "the whole id of the commit; by default the one that waits");
+        var consent = accept.options(new ConsentOption());
+        var yes = accept.flag("-y, --yes", "allows all effects of that commit");
+        var output = accept.output();
+        accept.runs(api -> {
+            String id = commit.get().isEmpty() ? unaccepted(api, name.get()) : commit.get();
+            var call = Call.of(GitopsApi.ACCEPT_COMMIT, name.get()).query("commit", id);
+            JsonNode json = consent.send(api, call.request(), yes.get()).body();
+            var after = RepositoryDto.of(json);
+            output.print(json, () -> GitText.repository(after));
+            return after.state().lastError() == null ? ExitCode.OK : ExitCode.REFUSED;
+        });
+    }
+
+    private static String unaccepted(ApiClient api, String name) {
+        return Call.of(GitopsApi.LIST_REPOSITORIES).send(api).repositories().stream()
+                .filter(one -> one.name().equals(name))
+                .flatMap(one -> Stream.ofNullable(one.state().unacceptedCommit()))
+                .findFirst()
+                .orElseThrow(() -> new WrongInputException("no commit of a repository " + name + " waits for consent"));
     }
 
     private static void release(Declaration release) {

@@ -41,6 +41,10 @@ final class GitText {
                         Plain.part(", folder {}", one.folder()))
                 .add("  seen     {}{}", commit(state.seenCommitOr("")), Plain.part(", at {}", state.fetched()))
                 .addIf(one.follows(), "  applied  {}", commit(state.appliedCommitOr("")))
+                .addIf(
+                        state.unacceptedCommit() != null,
+                        "  waiting  {}, until a person accepts its effects",
+                        commit(state.unacceptedCommitOr("")))
                 .addPresent("  written  up to transaction {}", state.writtenTransaction())
                 .addIf(state.lastError() != null && !errorIsFault, "  error    {}", state.lastError());
         faults.forEach(fault -> lines.add("  error    {}", Failures.fault(fault.toJson())));
