@@ -25,11 +25,13 @@ import dev.trimtab.core.log.backup.BackupFile;
 import dev.trimtab.core.runtime.CloseStack;
 import dev.trimtab.core.runtime.controller.Controller;
 import dev.trimtab.core.transaction.Canonicalization;
+import dev.trimtab.core.transaction.CommitPorts;
 import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.instruments.Instruments;
 import dev.trimtab.plugins.PluginFolder;
 import dev.trimtab.southbound.Southbound;
 import dev.trimtab.southbound.adapter.AdapterHost;
+import dev.trimtab.southbound.adapter.AdapterOptionsCheck;
 import dev.trimtab.southbound.adapter.Adapters;
 import dev.trimtab.southbound.netconf.session.CallHome;
 import dev.trimtab.southbound.proxy.ProxyHealth;
@@ -110,6 +112,13 @@ final class Services implements AutoCloseable {
                             store.keyring(),
                             store::confirmLeadership)));
             Southbound southbound = southbound(host, node);
+            standby.transactions()
+                    .extend(new CommitPorts(
+                            List.of(new AdapterOptionsCheck(adapters)),
+                            List.of(),
+                            Optional.empty(),
+                            Optional.empty(),
+                            List.of()));
             standby.plugins().start(report);
 
             this.features = parts.keep(new Features(

@@ -2,6 +2,7 @@ package dev.trimtab.adapter.kit;
 
 import dev.trimtab.model.ModelId;
 import java.io.IOException;
+import java.util.Map;
 
 /**
  * An adapter that runs inside the server. The server finds it with {@link java.util.ServiceLoader}, on its class path and in the jars of
@@ -21,6 +22,13 @@ public interface Adapter {
     default boolean isShared() {
         return false;
     }
+
+    /**
+     * Checks a target's options before their commit. It runs on the thread of all commits, so it must not wait or read anything.
+     *
+     * @throws IllegalArgumentException when an option is wrong; the change is refused with the message
+     */
+    default void checkOptions(Map<String, String> options) {}
 
     /**
      * Makes the backend of one target. It is closed and made again when the target's model, options or access change.

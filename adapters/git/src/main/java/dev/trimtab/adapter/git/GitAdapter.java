@@ -8,6 +8,7 @@ import dev.trimtab.adapter.kit.objects.ObjectsSettings;
 import dev.trimtab.model.ModelId;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -27,15 +28,22 @@ public final class GitAdapter implements Adapter {
     }
 
     @Override
-    public Backend start(AdapterContext context) throws IOException {
+    public void checkOptions(Map<String, String> options) {
         Set<String> known = new TreeSet<>(GitSettings.OPTIONS);
         known.add(INTERVAL);
-        for (String option : context.options().keySet()) {
+        for (String option : options.keySet()) {
             if (!known.contains(option)) {
                 throw new IllegalArgumentException(
                         "the adapter git has no option '" + option + "'; it has " + String.join(", ", known));
             }
         }
+        var _ = interval(options.getOrDefault(INTERVAL, "30"));
+        var _ = GitSettings.of(options);
+    }
+
+    @Override
+    public Backend start(AdapterContext context) throws IOException {
+        checkOptions(context.options());
         if (!context.settings().isEmpty()) {
             throw new IllegalArgumentException(
                     "the adapter git has no settings: " + context.settings().keySet());

@@ -5,6 +5,7 @@ import dev.trimtab.adapter.kit.AdapterContext;
 import dev.trimtab.adapter.kit.Backend;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.plugin.lifecycle.LifecyclePlugin;
+import java.util.Map;
 
 /** Deploys a target of the model {@code lifecycle} to its clusters. */
 public final class LifecycleAdapter implements Adapter {
@@ -16,6 +17,11 @@ public final class LifecycleAdapter implements Adapter {
     @Override
     public boolean serves(ModelId model) {
         return model.equals(LifecyclePlugin.ID);
+    }
+
+    @Override
+    public void checkOptions(Map<String, String> options) {
+        var _ = LifecycleSettings.of(Map.of(), options);
     }
 
     @Override

@@ -80,7 +80,8 @@ final class ReleaseEffects {
             Instant heldUntil = Collections.max(List.of(policy.heldUntil(), (now == null ? was : now).heldUntil()));
             for (ReleaseSpec release : deployment.releases()) {
                 Optional<ReleaseSpec> next = Optional.ofNullable(now).flatMap(plan -> plan.release(release.id()));
-                if (shared.foreign().contains(List.of(cluster, release.id()))) {
+                if (shared.foreign().contains(List.of(cluster, release.id()))
+                        || (shared.ledger().awaitsAdoption(cluster) && !(stays && next.isPresent()))) {
                     continue;
                 }
                 if (stays && next.isPresent()) {

@@ -38,6 +38,9 @@ final class ReleaseLedger {
     private final Map<String, ClusterLedger> clusters = new ConcurrentHashMap<>();
     private final Map<String, ClusterPlan> plans = new ConcurrentHashMap<>();
 
+    /** The clusters whose ledgers a restore has voided, until the first configuration comes. */
+    private final Set<String> restored = ConcurrentHashMap.newKeySet();
+
     /** Entries that have left, so that the effects of a change are the same after it as before. */
     private final Cache<List<String>, Entry> left =
             CacheBuilder.newBuilder().expireAfterWrite(REMEMBERED).build();
@@ -60,9 +63,13 @@ final class ReleaseLedger {
     private synchronized void read() throws BackendUnavailableException {
         if (!isLoaded) {
             long generation = storage.generation();
-            storage.ledgers()
-                    .forEach((cluster, stored) -> clusters.put(
-                            cluster, stored.generation() == generation ? stored : ClusterLedger.empty(generation)));
+            storage.ledgers().forEach((cluster, stored) -> {
+                boolean isBelieved = stored.generation() == generation;
+                clusters.put(cluster, isBelieved ? stored : ClusterLedger.empty(generation));
+                if (!isBelieved) {
+                    restored.add(cluster);
+                }
+            });
             isLoaded = true;
         }
     }
@@ -99,6 +106,7 @@ final class ReleaseLedger {
         awaitsConfirmation = true; // nothing is due while ledger and plans are of different configurations
         write(next);
         catalog = planner;
+        restored.clear();
         news.forEach((cluster, plan) -> plans.compute(cluster, (_, _) -> plan.orElse(null)));
         awaitsConfirmation = change.isUnconfirmed();
         return withRemovals();
@@ -109,6 +117,11 @@ final class ReleaseLedger {
                 .filter(cluster -> cluster.getValue().hasRemovals())
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
+    }
+
+    /** Whether nothing at a cluster has been adopted since a restore, so that nothing there can be uninstalled. */
+    boolean awaitsAdoption(String cluster) {
+        return restored.contains(cluster);
     }
 
     /** A release's entry, also if it has just left the ledger. */

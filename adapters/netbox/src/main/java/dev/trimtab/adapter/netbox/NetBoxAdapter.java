@@ -7,6 +7,7 @@ import dev.trimtab.adapter.kit.objects.ObjectsBackend;
 import dev.trimtab.adapter.kit.objects.ObjectsSettings;
 import dev.trimtab.model.ModelId;
 import java.io.IOException;
+import java.util.Map;
 
 /** The adapter {@code netbox}. Source: ADR 56. */
 public final class NetBoxAdapter implements Adapter {
@@ -18,6 +19,11 @@ public final class NetBoxAdapter implements Adapter {
     @Override
     public boolean serves(ModelId model) {
         return model.equals(new ModelId("provisioning", "1.0.0"));
+    }
+
+    @Override
+    public void checkOptions(Map<String, String> options) {
+        var _ = NetBoxSettings.of(options);
     }
 
     @Override

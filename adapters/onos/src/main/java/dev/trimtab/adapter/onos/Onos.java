@@ -47,14 +47,7 @@ final class Onos implements AutoCloseable {
 
     /** @throws IllegalArgumentException if an option is unknown or wrong */
     static Onos of(Map<String, String> options, Access access) {
-        if (!Set.of("credentials", "read-back-ms").containsAll(options.keySet())) {
-            throw new IllegalArgumentException("the adapter onos has only the options credentials and read-back-ms");
-        }
-        String millis = options.getOrDefault("read-back-ms", "3000");
-        if (!millis.matches("[1-9]\\d{0,4}")) {
-            throw new IllegalArgumentException("option read-back-ms: expected 1 to 99999");
-        }
-        var readBack = Duration.ofMillis(Long.parseLong(millis));
+        Duration readBack = readBack(options);
         String credentials = options.get("credentials");
         try {
             if (credentials != null) {
@@ -64,6 +57,18 @@ final class Onos implements AutoCloseable {
         } catch (BackendRefusedException e) {
             throw new IllegalArgumentException(e.reason(), e);
         }
+    }
+
+    /** @throws IllegalArgumentException if any option is wrong */
+    static Duration readBack(Map<String, String> options) {
+        if (!Set.of("credentials", "read-back-ms").containsAll(options.keySet())) {
+            throw new IllegalArgumentException("the adapter onos has only the options credentials and read-back-ms");
+        }
+        String millis = options.getOrDefault("read-back-ms", "3000");
+        if (!millis.matches("[1-9]\\d{0,4}")) {
+            throw new IllegalArgumentException("option read-back-ms: expected 1 to 99999");
+        }
+        return Duration.ofMillis(Long.parseLong(millis));
     }
 
     /** Read for each request, so that a new password counts at once. */

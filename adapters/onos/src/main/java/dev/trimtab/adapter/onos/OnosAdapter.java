@@ -7,6 +7,7 @@ import dev.trimtab.adapter.kit.objects.ObjectsBackend;
 import dev.trimtab.adapter.kit.objects.ObjectsSettings;
 import dev.trimtab.model.ModelId;
 import java.io.IOException;
+import java.util.Map;
 import java.util.Set;
 
 /** The adapter {@code onos}: slices for a target of {@code aether}, the network for one of {@code fabric}. Source: ADR 73. */
@@ -22,6 +23,11 @@ public final class OnosAdapter implements Adapter {
     public boolean serves(ModelId model) {
         return model.equals(FABRIC)
                 || (model.name().equals("aether") && model.version().startsWith("2.1."));
+    }
+
+    @Override
+    public void checkOptions(Map<String, String> options) {
+        var _ = Onos.readBack(options);
     }
 
     @Override

@@ -2,7 +2,6 @@ package dev.trimtab.southbound.driver;
 
 import dev.trimtab.core.log.history.Transaction;
 import dev.trimtab.core.target.TargetSnapshot;
-import dev.trimtab.core.transaction.RevisionMarks;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
@@ -22,12 +21,12 @@ import java.util.stream.Collectors;
 
 /**
  * Gives a backend that asks for it each transaction in a Set of its own, with its author and comment. A refused transaction goes with the next
- * one. The configurations on the way come from the log, so an undo is sent in the same way after a restart. Not thread-safe.
+ * one. The configurations on the way come from the log, so a restart skips none: an earlier one may say how a later deletion
+ * is meant. Not thread-safe.
  */
 final class TransactionSequence {
     private static final int REBUILT_MAX = 1000;
 
-    private final RevisionMarks marks;
     private final Backend backend;
     private final BackendContext context;
     private final ChangeLog log;
@@ -41,7 +40,6 @@ final class TransactionSequence {
         this.backend = backend;
         this.context = context;
         this.log = context.log();
-        this.marks = context.marks();
     }
 
     /**
@@ -57,7 +55,7 @@ final class TransactionSequence {
         confirmed.ifPresent(revision -> raise(revision.next()));
         if (!backend.features().wantsEachTransaction()) {
             raise(cut.get().orElse(newest));
-        } else if (confirmed.isEmpty() || !marks.hasUndo(intended.target(), confirmed.get(), newest)) {
+        } else if (confirmed.isEmpty()) {
             raise(goal.steps().isEmpty() ? newest : goal.steps().getFirst().revision());
         }
         rebuilt.headMap(least).clear();

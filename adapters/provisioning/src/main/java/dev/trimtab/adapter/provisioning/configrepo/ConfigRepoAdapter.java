@@ -13,6 +13,7 @@ import dev.trimtab.plugin.provisioning.ProvisioningPlugin;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** The adapter {@code config-repo}: keeps the files that set up each site in a Git repository. */
@@ -30,16 +31,23 @@ public final class ConfigRepoAdapter implements Adapter {
     }
 
     @Override
-    public Backend start(AdapterContext context) throws IOException {
+    public void checkOptions(Map<String, String> options) {
         Set<String> known = new HashSet<>(GitSettings.OPTIONS);
         known.addAll(List.of(Options.POLL, SERIAL));
-        Options.requireKnown("the adapter config-repo has no option", context.options(), known);
+        Options.requireKnown("the adapter config-repo has no option", options, known);
+        if (!Set.of("hash", "counter").contains(options.getOrDefault(SERIAL, "hash"))) {
+            throw new IllegalArgumentException(SERIAL + ": expected hash or counter");
+        }
+        var _ = Options.polling(options);
+        var _ = GitSettings.of(options);
+    }
+
+    @Override
+    public Backend start(AdapterContext context) throws IOException {
+        checkOptions(context.options());
         Options.requireKnown("the adapter config-repo has no setting", context.settings(), Set.of());
         ObjectsSettings settings = Options.polling(context.options());
         String serial = context.options().getOrDefault(SERIAL, "hash");
-        if (!Set.of("hash", "counter").contains(serial)) {
-            throw new IllegalArgumentException(SERIAL + ": expected hash or counter");
-        }
         var git = new GitClient(
                 GitSettings.of(context.options()), context.access(), context.cacheFolder(), new SharedFiles());
         git.listLeftBehind("sites", SharedFiles::isMarked);

@@ -9,6 +9,7 @@ import dev.trimtab.model.ModelId;
 import dev.trimtab.plugin.provisioning.ProvisioningPlugin;
 import java.io.IOException;
 import java.net.URI;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,8 +29,14 @@ public final class KubernetesAdapter implements Adapter {
     }
 
     @Override
+    public void checkOptions(Map<String, String> options) {
+        Options.requireKnown("the adapter kubernetes has no option", options, Set.of(Options.POLL));
+        var _ = Options.polling(options);
+    }
+
+    @Override
     public Backend start(AdapterContext context) throws IOException {
-        Options.requireKnown("the adapter kubernetes has no option", context.options(), Set.of(Options.POLL));
+        checkOptions(context.options());
         Options.requireKnown("the adapter kubernetes has no setting", context.settings(), Set.of(FORGET));
         Set<URI> forgotten = Stream.of(
                         context.settings().getOrDefault(FORGET, "").split(","))

@@ -31,6 +31,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -118,10 +119,9 @@ public final class AdapterHost implements AutoCloseable {
         if (!adapter.serves(settings.model())) {
             throw new AdapterException("adapter " + settings.name() + " does not serve model " + settings.model());
         }
-        if (adapter.isShared() && !settings.options().isEmpty()) {
-            throw new AdapterException(
-                    "adapter " + settings.name() + " takes no options; the server's settings below adapters."
-                            + settings.name() + " count for all its targets");
+        Optional<String> problem = AdapterOptionsCheck.ofShared(adapter, settings.options());
+        if (problem.isPresent()) {
+            throw new AdapterException(problem.get());
         }
         ModelId model = settings.model();
         String scope = adapter.isShared() ? SHARED + "-" + model.name() + "-" + model.version() : target.value();

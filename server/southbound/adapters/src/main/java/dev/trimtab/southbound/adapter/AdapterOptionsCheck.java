@@ -1,0 +1,68 @@
+package dev.trimtab.southbound.adapter;
+
+import dev.trimtab.adapter.kit.Adapter;
+import dev.trimtab.core.admission.AdmissionCheck;
+import dev.trimtab.core.admission.Verdict;
+import dev.trimtab.core.admission.Write;
+import dev.trimtab.core.authz.Check;
+import dev.trimtab.core.target.ConnectionSettings;
+import dev.trimtab.core.target.ConnectionSettings.Embedded;
+import dev.trimtab.core.target.TargetSettings;
+import dev.trimtab.core.target.catalog.TargetCatalog;
+import dev.trimtab.model.Violation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Refuses new options with which an adapter would not start. Stored ones block no other change. */
+public record AdapterOptionsCheck(Adapters adapters) implements AdmissionCheck {
+    @Override
+    public Check place() {
+        return Check.SETTINGS;
+    }
+
+    @Override
+    public Verdict check(Write write) {
+        List<Violation> violations = new ArrayList<>();
+        for (TargetSettings target : write.changedSettings()) {
+            target.backends().forEach((name, connection) -> {
+                Embedded next = connection.adapter();
+                if (next != null && !isStored(write, target, name, next)) {
+                    problem(next)
+                            .ifPresent(text -> violations.add(new Violation(
+                                    TargetCatalog.entry(target.target()), "adapter-option", null, text, null)));
+                }
+            });
+        }
+        return Verdict.ofSettings(violations);
+    }
+
+    private static boolean isStored(Write write, TargetSettings target, String backend, Embedded next) {
+        return write.targets()
+                .settings(target.target())
+                .map(stored -> stored.backends().get(backend))
+                .map(ConnectionSettings::adapter)
+                .filter(was -> was.name().equals(next.name()) && was.options().equals(next.options()))
+                .isPresent();
+    }
+
+    private Optional<String> problem(Embedded settings) {
+        try {
+            Adapter adapter = adapters.require(settings.name());
+            adapter.checkOptions(settings.options());
+            return ofShared(adapter, settings.options());
+        } catch (AdapterException _) {
+            return Optional.empty(); // its jar may come later, and the target says that it is missing
+        } catch (IllegalArgumentException e) {
+            return Optional.of("adapter " + settings.name() + " would not start: " + e.getMessage());
+        }
+    }
+
+    static Optional<String> ofShared(Adapter adapter, Map<String, String> options) {
+        return adapter.isShared() && !options.isEmpty()
+                ? Optional.of("adapter " + adapter.name() + " takes no options; the server's settings below adapters."
+                        + adapter.name() + " count for all its targets")
+                : Optional.empty();
+    }
+}
