@@ -69,6 +69,39 @@ class RolesTest {
     }
 
     @Test
+    void rolesGoWithTheirTargetSoThatNobodyInheritsItsName() {
+        String target = "/system/v1.0.x/system/system/targets/target/initech";
+        String entry = "{'model': 'aether', 'version': '2.1.0'}";
+        ok("PUT", target, entry);
+        server.addUser("milton", "'reader@initech', 'reader@acme'");
+        server.addUser("bill", "");
+        ok(
+                "PUT",
+                SYSTEM + "/bindings/binding[name=both]",
+                "{'role': 'reader', 'user': ['bill'], 'target': ['initech', 'umbrella']}");
+        ok(
+                "PUT",
+                SYSTEM + "/bindings/binding[name=one]",
+                "{'role': 'operator', 'user': ['bill'], 'target': ['initech']}");
+
+        Answer refused = server.send("DELETE", target, "");
+        assertThat(refused.status()).isEqualTo(409);
+        assertThat(refused.body().path("effects").toString())
+                .contains("milton", "binding[name=both]", "binding[name=one]");
+        assertThat(status("milton", "GET", "/api/v1/targets/initech", "")).isEqualTo(200);
+
+        ok("DELETE", target + "?allow-effects=delete", "");
+        ok("PUT", target, entry);
+
+        assertThat(status("milton", "GET", "/api/v1/targets/initech", "")).isEqualTo(404);
+        assertThat(status("bill", "GET", "/api/v1/targets/initech", "")).isEqualTo(404);
+        assertThat(status("milton", "GET", "/api/v1/targets/acme", "")).isEqualTo(200);
+        assertThat(status("bill", "GET", "/api/v1/targets/umbrella", "")).isEqualTo(200);
+        ok("DELETE", target, "");
+        ok("DELETE", SYSTEM + "/bindings/binding[name=both]", "");
+    }
+
+    @Test
     void bindingCountsAtOnceForOneSiteOfTheTargetsWithALabel() {
         String berlin = SITE.formatted("acme", "berlin");
         String change = "{'display-name': 'changed'}";

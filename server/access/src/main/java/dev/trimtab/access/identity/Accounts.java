@@ -101,6 +101,18 @@ final class Accounts {
         throw new Failure.Unavailable("the list of users", Duration.ofSeconds(1)).asException();
     }
 
+    /** The record changes that give each account its next state; none if all stay as they are. It must keep the administrators. */
+    List<RecordChange> changeOfAll(UnaryOperator<Account> change) {
+        Optional<RecordChange> nextTurn = turn.find(Table.ONLY).map(row -> row.replacement(new byte[0]));
+        List<RecordChange> changes = byName.rows().stream()
+                .filter(row -> !change.apply(row.value()).equals(row.value()))
+                .map(row -> row.replacement(change.apply(row.value())))
+                .toList();
+        return changes.isEmpty()
+                ? changes
+                : Stream.concat(nextTurn.stream(), changes.stream()).toList();
+    }
+
     private void requireRoomAndAdministrator(String name, Optional<Account> next) {
         List<Account> all = Stream.concat(
                         all().stream().filter(account -> !account.name().equals(name)), next.stream())

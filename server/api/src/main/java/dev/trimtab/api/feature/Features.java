@@ -3,6 +3,7 @@ package dev.trimtab.api.feature;
 import com.google.common.collect.MoreCollectors;
 import dev.trimtab.access.ownership.OwnerSource;
 import dev.trimtab.api.platform.Advice;
+import dev.trimtab.access.policy.TargetRoles;
 import dev.trimtab.api.platform.Faults;
 import dev.trimtab.api.platform.FeaturePorts;
 import dev.trimtab.api.platform.Infrastructure;
@@ -43,6 +44,7 @@ public final class Features implements FeaturePorts, AutoCloseable {
                     missing,
                     platform.ownership().check(),
                     platform.workflows().check(),
+                    new TargetRoles(base.store(), base.targets()),
                     platform.changeRequests().proposals()));
             checks.addAll(gather(Feature::checks));
             var stops = new ArrayList<>(List.of(Workflow.DISABLED));

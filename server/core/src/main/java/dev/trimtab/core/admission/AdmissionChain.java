@@ -10,6 +10,7 @@ import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Diversion;
 import dev.trimtab.core.command.Objection;
+import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.RecordChangedException;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.feed.Targets;
@@ -25,6 +26,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -113,6 +115,13 @@ public final class AdmissionChain {
     public boolean onlySuspends(SnapshotChange trees, TargetChange change) {
         return checks.stream()
                 .anyMatch(check -> check.knowsEffectsIn(change.model()) && check.onlySuspends(trees, change));
+    }
+
+    /** As {@link AdmissionCheck#goingWith}, for all checks. */
+    public List<Operation> goingWith(Set<TargetId> removed) {
+        return checks.stream()
+                .flatMap(check -> check.goingWith(removed).stream())
+                .toList();
     }
 
     /** As {@link AdmissionCheck#copiesOf}, for all checks. */

@@ -3,6 +3,7 @@ package dev.trimtab.core.admission;
 import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.DestructiveEffect;
+import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.failure.Failure;
@@ -11,6 +12,7 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
@@ -74,6 +76,11 @@ public interface AdmissionCheck {
     /** Whether a change of one target does nothing but suspend SIM cards. Such a change never waits for consent. */
     default boolean onlySuspends(SnapshotChange trees, TargetChange change) {
         return false;
+    }
+
+    /** Returns the operations on {@code system} that remove its settings for some targets, when a request deletes those targets. */
+    default List<Operation> goingWith(Set<TargetId> removed) {
+        return List.of();
     }
 
     /** Where its feature has put the values of these targets outside the store: a sentence for each place. */

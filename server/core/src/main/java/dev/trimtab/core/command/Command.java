@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -182,6 +183,24 @@ public record Command(
                 undone,
                 lineages,
                 wanted,
+                consent);
+    }
+
+    /** Returns this command with more operations after its own. */
+    public Command followedBy(List<Operation> more) {
+        return new Command(
+                principal,
+                Stream.concat(operations.stream(), more.stream()).toList(),
+                comment,
+                idempotencyKey,
+                expected,
+                dryRun,
+                records,
+                source,
+                confirmation,
+                undone,
+                lineages,
+                noOverwrite,
                 consent);
     }
 

@@ -2,6 +2,7 @@ package dev.trimtab.core.transaction;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.common.collect.Maps;
 import dev.trimtab.core.admission.AdmissionChain;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Check;
@@ -384,7 +385,16 @@ public final class TransactionService implements AutoCloseable {
             Stopwatch stopwatch) {
         stopwatch.authorized();
         var consent = new ConsentCheck(effects, command);
-        Made made = attempt(command, decoded, key, consent, abandoned, stopwatch);
+        List<Operation> dependents = RemovedTargets.dependents(command, targets, admission());
+        Made made = dependents.isEmpty()
+                ? attempt(command, decoded, key, consent, abandoned, stopwatch)
+                : attempt(
+                        command.followedBy(dependents),
+                        Maps.filterKeys(decoded, target -> !target.equals(TargetId.SYSTEM)),
+                        key,
+                        consent,
+                        abandoned,
+                        stopwatch);
         Map<TargetId, Candidate.Part> parts = made.parts();
         CommitResult seen = visible.of(command, made.result(), () -> consent.effectsOf(parts));
         seen = earlierCopies.addTo(seen, command.principal(), parts.get(TargetId.SYSTEM));
