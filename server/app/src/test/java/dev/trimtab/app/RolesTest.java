@@ -171,7 +171,9 @@ class RolesTest {
         assertThat(own.at("/rights/0").toString().replace('"', '\''))
                 .isEqualTo(
                         "{'action':'read','access':'some','reasons':[{'role':'reader','through':'binding staff reads acme',"
-                                + "'access':'some','rules':[{'effect':'deny','path':'/site/sim-card/imsi'},"
+                                + "'access':'some','rules':[{'effect':'deny','path':'/site/device/usage/imsi'},"
+                                + "{'effect':'deny','path':'/site/usage/card-without-device/imsi'},"
+                                + "{'effect':'deny','path':'/site/sim-card/imsi'},"
                                 + "{'effect':'deny','path':'/site/sim-card/iccid'},"
                                 + "{'effect':'deny','path':'/site/unknown-subscriber'},{'effect':'allow','path':'/'}]}]}");
         assertThat(own.at("/rights/1/access").asText()).isEqualTo("none");
@@ -354,7 +356,8 @@ class RolesTest {
                     .doesNotContain("dark", "number-of-alarms");
         } finally {
             channel.shutdownNow().awaitTermination(5, TimeUnit.SECONDS);
-            List.of("dark", "lit").forEach(target -> ok("DELETE", "/api/v1/targets/" + target, ""));
+            List.of("dark", "lit")
+                    .forEach(target -> ok("DELETE", "/api/v1/targets/" + target + "?allow-effects=delete", ""));
         }
     }
 
@@ -514,8 +517,9 @@ class RolesTest {
                 .path("transaction")
                 .asLong();
         ok("PUT", SITE.formatted("reused", "lyon"), "{'display-name': 'wesker'}");
-        ok("DELETE", target, "");
+        ok("DELETE", target + "?allow-effects=delete", "");
         ok("POST", "/api/v1/targets", add.formatted("second"));
+        ok("PATCH", "/api/v1/users/nina", "{'groups': ['enterprise-administrator@reused']}");
         ok("PUT", SITE.formatted("reused", "oslo"), "{'display-name': 'second'}");
 
         for (String path : List.of(
@@ -544,7 +548,7 @@ class RolesTest {
         assertThat(ok("GET", "/api/v1/transactions/" + deleted, "").toString())
                 .as("for administrators")
                 .contains("wesker");
-        ok("DELETE", target, "");
+        ok("DELETE", target + "?allow-effects=delete", "");
     }
 
     @ParameterizedTest

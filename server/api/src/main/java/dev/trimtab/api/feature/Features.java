@@ -2,8 +2,8 @@ package dev.trimtab.api.feature;
 
 import com.google.common.collect.MoreCollectors;
 import dev.trimtab.access.ownership.OwnerSource;
-import dev.trimtab.api.platform.Advice;
 import dev.trimtab.access.policy.TargetRoles;
+import dev.trimtab.api.platform.Advice;
 import dev.trimtab.api.platform.Faults;
 import dev.trimtab.api.platform.FeaturePorts;
 import dev.trimtab.api.platform.Infrastructure;

@@ -30,8 +30,11 @@ import org.slf4j.LoggerFactory;
 final class DataFolder implements AutoCloseable {
     /** What this version writes. */
     static final String FORMAT = "trimtab-store " + Versions.DATA_FORMAT;
-    /** Opening it changes only the mark. Its release would misread undos, imports and the pauses of a restore. */
-    private static final String FORMAT_6 = "trimtab-store 6";
+    /**
+     * Opening one of these changes only the mark. Format 6 would misread undos, imports and the pauses of a restore. Format 7 would deliver
+     * effects that lack consent, and let the accounts of a restore sign in.
+     */
+    private static final List<String> FORMATS_WITH_KEYRING = List.of("trimtab-store 6", "trimtab-store 7");
     /** Each is followed by the id of the key file's key, which encrypts the data itself. Opening one makes a keyring with that key, and changes the mark. */
     private static final List<String> EARLIER_FORMATS =
             List.of("trimtab-store 2", "trimtab-store 3", "trimtab-store 4", "trimtab-store 5");
@@ -146,7 +149,7 @@ final class DataFolder implements AutoCloseable {
         if (found.equals(FORMAT)) {
             return readKeyring(key);
         }
-        if (found.equals(FORMAT_6)) {
+        if (FORMATS_WITH_KEYRING.contains(found)) {
             return upgrade(key);
         }
         int space = found.lastIndexOf(' ');
