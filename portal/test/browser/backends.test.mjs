@@ -130,7 +130,7 @@ describe('a device that runs already', () => {
     await portal.request('PATCH', '/api/v1/targets/switch/data?path=/system', { contact: 'mine' });
     const [{ transaction }] = (await portal.request('GET', '/api/v1/transactions?limit=1')).transactions;
     const page = await portal.signedIn(`history/${transaction}`);
-    await page.getByText('applied everywhere').waitFor();
+    await page.getByText('applied at switch').waitFor();
     await device.configure('switch', '/system', { contact: '<i>theirs</i>' });
     await page.getByRole('button', { name: /^Undo/ }).first().click();
     await page.getByText('the device has "<i>theirs</i>", and the configuration has "mine"').waitFor();

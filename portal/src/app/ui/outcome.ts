@@ -23,15 +23,20 @@ export class Outcome {
   protected readonly outcome = computed(() => outcomeOf(this.transaction()));
 }
 
+function some(names: string[]): string {
+  return names.length > 2 ? `${names.length} targets` : names.join(' and ');
+}
+
 function outcomeOf({ targets, 'undone-by': undoneBy, 'taken-back-by': undo }: Transaction): { tone: Tone; text: string } {
   if (undoneBy) return { tone: 'neutral', text: `refused, undone by ${undoneBy}` };
   if (undo && !targets.some(({ status }) => status === 'refused')) return { tone: 'neutral', text: `taken back by transaction ${undo}` };
   const withBackend = targets.filter(target => target.status);
   for (const status of ['refused', 'differs', 'unreachable', 'pending', 'superseded', 'not-verified'] as const) {
     const names = withBackend.filter(target => target.status === status).map(target => target.target);
-    if (names.length) return { tone: WORDS[status].tone, text: `${WORDS[status].text} ${names.length > 2 ? `${names.length} targets` : names.join(' and ')}` };
+    if (names.length) return { tone: WORDS[status].tone, text: `${WORDS[status].text} ${some(names)}` };
   }
   if (withBackend.some(target => target.reason && !target.overwrote)) return { tone: 'waiting', text: 'applied, with exceptions' };
   if (withBackend.some(target => target.overwrote)) return { tone: 'good', text: 'applied, over other values' };
-  return withBackend.length ? { tone: 'good', text: 'applied everywhere' } : { tone: 'good', text: 'committed' };
+  // The transaction may have further targets that the reader does not see.
+  return withBackend.length ? { tone: 'good', text: `applied at ${some(withBackend.map(target => target.target))}` } : { tone: 'good', text: 'committed' };
 }

@@ -28,11 +28,11 @@ class AskTest {
     }
 
     @Test
-    void deviceThatMayHaveMoreThanIsStoredIsNamedAndIsNoFailure(@TempDir Path folder) throws IOException {
+    void deviceThatMayHaveMoreThanIsStoredMakesTheAnswerIncomplete(@TempDir Path folder) throws IOException {
         String page = """
                 {"columns": [], "rows": [], "unchecked": [{"reason": "why", "targets": ["c"], "stored": true}]}""";
         try (var server = new ScriptedServer().answer("GET /api/v1/rows?limit=1000&path=p&selector=lab", 200, page)) {
-            assertThat(server.run(folder, "ask -l lab p")).isEqualTo(new CommandRun(0, "not checked on c: why\n", ""));
+            assertThat(server.run(folder, "ask -l lab p")).isEqualTo(new CommandRun(3, "not checked on c: why\n", ""));
         }
     }
 }

@@ -59,7 +59,7 @@ public final class RowsOutput {
         return devices ? question.query("devices", true).longerBy(Duration.ofMinutes(3)) : question;
     }
 
-    /** Returns the exit code, which says whether every target has answered from the source that was asked for. */
+    /** Returns the exit code, which says whether the answer is complete. */
     public int print(ApiClient api, Call<?, RowsDto> question, boolean hasSince) {
         boolean readsAll = limit == null && form != Form.table;
         Call<?, RowsDto> call =
@@ -89,9 +89,7 @@ public final class RowsOutput {
             OutputOptions.print(
                     terminal.out(), OutputOptions.Form.valueOf(form.name()), all.toJson(), () -> table(all, hasSince));
         }
-        return all.uncheckedOrEmpty().stream().allMatch(some -> some.storedOr(false))
-                ? ExitCode.OK
-                : ExitCode.NO_VERDICT;
+        return all.uncheckedOrEmpty().isEmpty() ? ExitCode.OK : ExitCode.NO_VERDICT;
     }
 
     private static List<String> table(RowsDto answer, boolean hasSince) {

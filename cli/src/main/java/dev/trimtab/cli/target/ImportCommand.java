@@ -38,7 +38,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "import",
         description =
-                "Imports a device's current configuration into its target. With --address, it adds the target first, and removes it again if the import fails.",
+                "Imports a device's current configuration into its target. With --address, it adds the target first, and removes it again if the import fails or is a dry run.",
         footer = {"", "Example: trimtab import r1 --address 192.0.2.7"})
 public final class ImportCommand implements Callable<Integer> {
     private static final int TRIES = 15;
@@ -111,27 +111,42 @@ public final class ImportCommand implements Callable<Integer> {
     /** @param transaction 0 if nothing has changed */
     private record Imported(int exitCode, long transaction) {}
 
-    /** Adds the target first. What was added stays only if the import works, waits for an approval, or may have been committed. */
+    /** Adds the target first. What was added stays only if the import is no dry run, and works, waits for an approval, or may have been committed. */
     private Imported importFirst(ApiClient api, ImportProgress progress) throws IOException, InterruptedException {
-        boolean reports = output.forPeople() && !(dryRun && !device.model.get().isEmpty());
         var added = new NewTarget(api, terminal, target, device, line -> {
-            if (reports) {
+            if (output.forPeople() && !(dryRun && !device.model.get().isEmpty())) {
                 (dryRun ? terminal.err() : terminal.out()).println(line);
             }
         });
+        if (dryRun) {
+            return tryOut(added, api, progress);
+        }
         try {
             added.add();
             Imported imported = importInto(api, progress);
             if (imported.exitCode() != ExitCode.OK) {
-                added.takeBack(output.forPeople());
+                added.takeBack(output.forPeople(), false);
             }
             return imported;
         } catch (RefusedException e) {
             if (e.problem().status() != HttpURLConnection.HTTP_GATEWAY_TIMEOUT
                     && !e.problem().document().has("approval")) {
-                added.takeBack(output.forPeople());
+                added.takeBack(output.forPeople(), false);
             }
             throw e;
+        }
+    }
+
+    private Imported tryOut(NewTarget added, ApiClient api, ImportProgress progress)
+            throws IOException, InterruptedException {
+        boolean hasWorked = false;
+        try {
+            added.add();
+            Imported imported = importInto(api, progress);
+            hasWorked = imported.exitCode() == ExitCode.OK;
+            return imported;
+        } finally {
+            added.takeBack(output.forPeople(), hasWorked);
         }
     }
 

@@ -36,7 +36,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Adds the target of a first import, with its credentials and its model, and removes them again if the import fails. For one use. */
+/** Adds the target of a first import, with its credentials and its model, and removes them again if the import fails or is a dry run. For one use. */
 final class NewTarget {
     private static final String VERSION = "1.0.0";
     private static final Map<String, String> DEFAULTS = Map.of("profile", "standard", "encoding", "json-ietf");
@@ -212,9 +212,10 @@ final class NewTarget {
         return model + "/" + VERSION;
     }
 
-    /** Removes all that {@link #add} has stored. People are told so, and what the device suggests. */
-    void takeBack(boolean forPeople) {
+    /** Removes all that {@link #add} has stored. People are told so, and after a failure what the device suggests. */
+    void takeBack(boolean forPeople, boolean hasWorked) {
         if (forPeople
+                && !hasWorked
                 && hasTarget
                 && !options.isNetconf()
                 && !options.model.get().isEmpty()) {

@@ -11,6 +11,7 @@ import dev.trimtab.core.authz.PathRule;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.Consent;
 import dev.trimtab.core.command.Migrated;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.RollbackCommand;
@@ -20,15 +21,18 @@ import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.transaction.TestServer;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.schema.Content;
 import dev.trimtab.model.MigrationNote;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
+import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.driver.BackendPreview;
 import dev.trimtab.southbound.driver.BackendPreview.Conflict;
 import dev.trimtab.southbound.service.BackendService;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -165,20 +169,63 @@ class NoOverwriteTest {
     @Test
     void resultNamesWhatWasOverwrittenToAReaderOfTheWholeTarget() {
         router.device().configure(MTU, "1400");
-        List<TargetResult> results = List.of(router.result(router.set(MTU, "9000")));
+        CommitResult change = router.set(MTU, "9000");
 
-        assertThat(router.service()
-                        .results()
-                        .shownTo(TestServer.ADMIN, results)
-                        .getFirst()
-                        .message())
-                .isEqualTo(TargetResult.OVERWRITTEN + " at " + MTU);
-        assertThat(serviceOfReaderOf("/net/host")
-                        .results()
-                        .shownTo(TestServer.ADMIN, results)
-                        .getFirst()
-                        .message())
-                .isEqualTo(TargetResult.OVERWRITTEN);
+        assertThat(reason(router.service(), change)).isEqualTo(TargetResult.OVERWRITTEN + " at " + MTU);
+        assertThat(reason(serviceOfReaderOf("/net/host"), change)).isEqualTo(TargetResult.OVERWRITTEN);
+    }
+
+    private static String reason(BackendService service, CommitResult change) {
+        return service.results()
+                .await(change, Duration.ofMinutes(1), TestServer.ADMIN, false)
+                .results()
+                .getFirst()
+                .message();
+    }
+
+    @Test
+    void onlyAReaderOfTheWholeTargetSeesWhyTheDeviceRefuses() {
+        router.device().refuseWhatHas("9000");
+        router.device().failNext(new BackendRefusedException("9000 is too large"));
+        router.set(MTU, "9000");
+        router.awaitState("refused");
+        CommitResult other = router.set("/net/host", "'mine'");
+        String reason = reason(router.service(), other);
+        BackendService tenant = serviceOfReaderOf("/net/host");
+        var ofStatus = new PolicyDecision(List.of(new PathRule(PathRule.Effect.ALLOW, Path.parse("/system/targets"))));
+        var reads = new ReadService(
+                router.server.targets(),
+                (_, _, target) -> target.equals(ROUTER) ? new PolicyDecision(List.of()) : ofStatus);
+
+        assertThat(reason).isNotEmpty();
+        assertThat(reason(tenant, other)).isEqualTo("the reason is shown to those who may read all of the target");
+        router.awaitState("last-error");
+        assertThat(reads.observed(TestServer.ADMIN, Path.parse(ConfiguredRouter.ENTRY))
+                        .orElseThrow())
+                .contains("\"sync\"")
+                .doesNotContain("last-error");
+    }
+
+    @Test
+    void valueThatOnlyDeliveryFindsIsNamedOnTheTargetUntilTheUndo() {
+        router.device().configure(PORT + "/text", "\"theirs\"");
+        router.device().configure("/net/port[name=bare]/text", "\"known\"");
+        commit(new Command(TestServer.ADMIN, List.of(update("/net/port[name=bare]/text", "'ours'")))
+                .allowing(Consent.parse("overwrite")));
+
+        CommitResult change = router.set(PORT + "/text", "'ours'");
+
+        router.awaitState("overwritten", PORT + "/text was \\\"theirs");
+        assertThat(state()).doesNotContain("known\\");
+        router.restart();
+        router.awaitState("theirs");
+        router.undo(change);
+        assertThat(router.device().configuration()).contains("theirs");
+        await().until(() -> !state().contains("theirs"));
+    }
+
+    private String state() {
+        return router.server.json(TargetId.SYSTEM, ConfiguredRouter.ENTRY + "/state", Content.STATE);
     }
 
     @Test

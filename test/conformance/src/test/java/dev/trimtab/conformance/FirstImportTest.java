@@ -418,7 +418,9 @@ class FirstImportTest {
 
         String plain = "import r2 --address 127.0.0.1:" + inside.port();
         assertThat(run("", plain).err()).contains("does not speak TLS", "--no-tls");
-        succeeds(run("", plain + " --no-tls --model r1/1.0.0 --dry-run --set drift-interval=60 --set read-back=false"));
+        succeeds(run("", plain + " --no-tls --model r1/1.0.0 --dry-run"));
+        assertThat(stored()).isEqualTo(before);
+        succeeds(run("", plain + " --no-tls --model r1/1.0.0 --set drift-interval=60 --set read-back=false"));
         assertThat(connection("r2").path("drift-interval").asInt()).isEqualTo(60);
         assertThat(connection("r2").path("observe-only").asBoolean()).isFalse();
     }

@@ -21,6 +21,10 @@ public record AlarmRights(Authorizer authorizer, Principal principal) {
     /** {@code /system/alarms/LIST/ENTRY}. */
     private static final int ENTRY_DEPTH = 4;
 
+    /** The types whose text may quote any value of the target. */
+    private static final Set<String> QUOTING =
+            Set.of("backend-refused", "backend-unreachable", "backend-not-saved", "system-fault", "value-overwritten");
+
     private static final List<Set<String>> WAY = List.of(
             Set.of("system"),
             Set.of("alarms"),
@@ -35,6 +39,12 @@ public record AlarmRights(Authorizer authorizer, Principal principal) {
         }
         Access access = decision.access(resource.path());
         return resource.target().equals(TargetId.SYSTEM) ? access == Access.ALL : access != Access.NONE;
+    }
+
+    /** Whether the text of a visible alarm is. A backend's own words are for those who may read all of its target, as in the history. */
+    public boolean mayReadText(AlarmId alarm) {
+        return !QUOTING.contains(alarm.type())
+                || authorizer.decide(principal, Action.READ, alarm.target()).allows(Path.ROOT);
     }
 
     /** Whether its alarms may be acknowledged, closed and shelved. */
@@ -102,7 +112,14 @@ public record AlarmRights(Authorizer authorizer, Principal principal) {
             String resource = elements.get(ENTRY_DEPTH - 1).keys().getOrDefault(AlarmId.RESOURCE, PathElement.ANY);
             return resource.equals(PathElement.ANY)
                     || (isReadable(resource)
-                            && (elements.size() == ENTRY_DEPTH || isReadable(elements.get(ENTRY_DEPTH))));
+                            && (elements.size() == ENTRY_DEPTH || isReadable(elements.get(ENTRY_DEPTH)))
+                            && !isHiddenText(elements));
+        }
+
+        private boolean isHiddenText(List<PathElement> elements) {
+            return elements.getLast().name().equals("alarm-text")
+                    && !rights.mayReadText(
+                            AlarmId.of(elements.get(ENTRY_DEPTH - 1).keys()));
         }
 
         private static boolean isFreshness(Path path) {

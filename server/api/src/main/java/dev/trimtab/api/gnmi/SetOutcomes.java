@@ -43,7 +43,7 @@ final class SetOutcomes {
         }
         boolean waits = (options.getSynchronous() || options.getUndoIfRefused()) && result.index() > 0;
         List<TargetResult> answers =
-                waits ? await(result, wait(options), options.getUndoIfRefused() ? principal : null) : List.of();
+                waits ? await(result, wait(options), principal, options.getUndoIfRefused()) : List.of();
         var outcome = begin(result).setTransaction(result.index());
         if (options.getSynchronous() || options.getUndoIfRefused()) {
             for (TargetResult lacking : backends.awaitUnchanged(principal, result, wait(options))) {
@@ -56,7 +56,7 @@ final class SetOutcomes {
                         .setStatus(status(lacking));
             }
         }
-        addTargets(outcome, result, backends.shownTo(principal, answers));
+        addTargets(outcome, result, answers);
         return outcome.build();
     }
 
@@ -78,8 +78,8 @@ final class SetOutcomes {
         return outcome;
     }
 
-    private List<TargetResult> await(CommitResult result, Duration wait, @Nullable Principal undoing) {
-        BackendResults.Awaited awaited = backends.await(result, wait, undoing);
+    private List<TargetResult> await(CommitResult result, Duration wait, Principal principal, boolean undoesIfRefused) {
+        BackendResults.Awaited awaited = backends.await(result, wait, principal, undoesIfRefused);
         requireAnswers(awaited, result.index());
         return awaited.results();
     }

@@ -1,6 +1,11 @@
 package dev.trimtab.core.log;
 
 import com.google.common.base.Splitter;
+import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.Authorizer;
+import dev.trimtab.core.authz.PolicyDecision;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import java.time.Instant;
@@ -39,6 +44,7 @@ public record TargetResult(
     /** The stored form has no field for the values of others that a change has overwritten. They are the part of its message that begins so. */
     public static final String OVERWRITTEN = "it has overwritten what the device had";
 
+    private static final String HIDDEN = "the reason is shown to those who may read all of the target";
     private static final int MESSAGE_MAX = 1000;
 
     /** The status of the transaction at the target. */
@@ -115,6 +121,15 @@ public record TargetResult(
         return status == Status.PENDING || status == Status.NOT_VERIFIED
                 ? new TargetResult(backend, index, revision, Status.SUPERSEDED, time, "", skipped, undoneBy, isIsolated)
                 : this;
+    }
+
+    /** A backend's reason may name any value of the target, whoever made the change. So it is for those who may read all of the target. */
+    public TargetResult shownTo(Principal principal, Authorizer authorizer) {
+        if (message.isEmpty()) {
+            return this;
+        }
+        PolicyDecision reader = authorizer.decide(principal, Action.READ, target());
+        return saying(reader.allows(Path.ROOT) ? reader.masked(message) : hasOnlyOverwritten() ? OVERWRITTEN : HIDDEN);
     }
 
     /** Whether the change is applied, and the message names nothing but what it has overwritten. */

@@ -8,13 +8,13 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * A reader's view of {@code system}. Some leaves of a target's status name nodes of its configuration, and are for those who may read all
+ * A reader's view of {@code system}. Some leaves of a target's status name nodes of its configuration or quote its backend, and are for those who may read all
  * of that.
  *
  * @param readsAll by the name of a target
  */
 record TargetStatusVisibility(Visibility ofSystem, Predicate<String> readsAll) implements Visibility {
-    private static final Set<String> NAMING_NODES = Set.of("left-behind", "set-aside");
+    private static final Set<String> NAMING_NODES = Set.of("left-behind", "set-aside", "last-error", "reason", "text");
     private static final RulePattern STATUS = new RulePattern(TargetCatalog.TARGETS.child("state"));
 
     @Override

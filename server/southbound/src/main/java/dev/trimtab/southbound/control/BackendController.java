@@ -62,6 +62,7 @@ import dev.trimtab.southbound.observe.DeviceReadings;
 import dev.trimtab.southbound.observe.ImportPlan;
 import dev.trimtab.southbound.observe.Observed;
 import dev.trimtab.southbound.observe.Read;
+import dev.trimtab.southbound.observe.Revocation;
 import dev.trimtab.southbound.plan.Backlog;
 import dev.trimtab.southbound.proxy.ProxyList;
 import dev.trimtab.southbound.records.BackendContext;
@@ -365,15 +366,26 @@ public final class BackendController implements Controller {
 
     /** Compares the backend with a configuration, which it may not have got. Blocks. */
     public Observed observe(TargetSnapshot present) {
+        return observe(present, hold().isOn());
+    }
+
+    private Observed observe(TargetSnapshot present, boolean isUnsent) {
         return hold().isComparable()
-                ? Observed.of(() -> running().drivers().get().observe(present, hold().isOn()))
+                ? Observed.of(() -> running().drivers().get().observe(present, isUnsent))
                 : new Observed.Unknown(Cause.UNRESTORED, "the target is not restored");
     }
 
-    /** Blocks. */
-    public CorrectionPlan correctionPlan(TargetSnapshot present) {
+    /**
+     * Blocks.
+     *
+     * @param withheld the access that is taken out of the configuration first
+     */
+    public CorrectionPlan correctionPlan(TargetSnapshot present, List<Revocation> withheld) {
+        Observed found = observe(
+                Nodes.written(present, withheld.stream().map(Revocation::edit).toList()),
+                hold().isOn() || !withheld.isEmpty());
         Cause held = hold().reason().map(Hold.Reason::cause).orElse(null);
-        return CorrectionPlan.of(id.name(), observe(present), shared.clock().instant(), held);
+        return CorrectionPlan.of(id.name(), found, shared.clock().instant(), held);
     }
 
     /** From now on, a value of the device is drift where the import has found the default in use. */

@@ -8,6 +8,7 @@ import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.southbound.apply.Evidence;
+import dev.trimtab.southbound.apply.OverwriteNotices;
 import dev.trimtab.southbound.apply.ResultRecorder;
 import dev.trimtab.southbound.apply.StartupSaver;
 import dev.trimtab.southbound.apply.TimedCommits;
@@ -35,6 +36,7 @@ import dev.trimtab.southbound.records.BackendContext;
 import dev.trimtab.southbound.records.DeliveryState;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -51,6 +53,7 @@ public final class DeviceDriver implements Driver {
     private final SetAside setAside;
     private final StartupSaver saver;
     private final ResultRecorder recorder;
+    private final OverwriteNotices notices;
 
     /** The timer of the session in which the last confirmed commit was sent. */
     private @Nullable RollbackTimer timer;
@@ -65,6 +68,7 @@ public final class DeviceDriver implements Driver {
         this.setAside = setAside;
         this.saver = saver;
         this.recorder = new ResultRecorder(context);
+        this.notices = new OverwriteNotices(context);
     }
 
     public DeviceCalls calls() {
@@ -157,6 +161,7 @@ public final class DeviceDriver implements Driver {
 
     @Override
     public boolean hasWork(Instant now) {
+        notices.expire(now);
         if (setAside.nextRetry().filter(now::isAfter).isPresent()) {
             setAside.retry(false);
         }
@@ -165,7 +170,9 @@ public final class DeviceDriver implements Driver {
 
     @Override
     public Optional<Instant> nextDue(Instant now) {
-        return setAside.nextRetry().filter(now::isBefore);
+        return Stream.concat(setAside.nextRetry().stream(), notices.nextExpiry().stream())
+                .filter(now::isBefore)
+                .min(Comparator.naturalOrder());
     }
 
     @Override
@@ -246,6 +253,7 @@ public final class DeviceDriver implements Driver {
         List<Backlog.Step> steps = attempt.goal().allSteps(context);
         Optional<String> unsaved = attempt.isWrite() ? saver.applied(sent) : Optional.empty();
         Optional<Hold.Reason> hold = calls().note(attempt, evidence);
+        notices.note(attempt.plan(), attempt.changes());
         context.report()
                 .leftBehind(
                         evidence.leftBehind(),

@@ -2,6 +2,7 @@ package dev.trimtab.southbound.observe;
 
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.diff.Nodes;
@@ -22,6 +23,10 @@ public record Revocation(Path path, String json) {
         return !Nodes.at(given, entry()).isEmpty()
                 && Nodes.at(now, path).stream()
                         .allMatch(node -> !Nodes.isValue(node.instance().schema()) || Nodes.isIn(given, node));
+    }
+
+    public Edit edit() {
+        return json.isEmpty() ? new Edit.Delete(path, "") : new Edit.Put(path, json, null);
     }
 
     public Operation operation(TargetId target) {

@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.records;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.log.Codec;
 import dev.trimtab.core.log.RecordStore;
@@ -24,7 +25,8 @@ public record BackendRecords(
         ImportedPaths unshared,
         TrustedDevice trusted,
         Table<String> unsaved,
-        Table<String> accepted) {
+        Table<String> accepted,
+        Table<Notice[]> notices) {
     public static final String OLD_HOLDS = "holds/";
     public static final String LOCATIONS = "locations/";
     public static final String SET_ASIDE = "services/set-aside/";
@@ -43,6 +45,15 @@ public record BackendRecords(
     private static final String UNSAVED = FACTS + "#unsaved/";
     private static final String ACCEPTED = FACTS + "#accepted/";
     private static final String REBOOTS = FACTS + "#reboots/";
+    private static final String NOTICES = FACTS + "#notices/";
+    private static final Codec<Notice[]> NOTICE_CODEC = Codec.json(new ObjectMapper(), Notice[].class);
+
+    /**
+     * What a transaction has overwritten without consent.
+     *
+     * @param until in seconds since 1970
+     */
+    public record Notice(long transaction, long revision, long until, String text) {}
 
     public BackendRecords(RecordStore store, BackendId backend) {
         this(
@@ -54,7 +65,8 @@ public record BackendRecords(
                 new ImportedPaths(store, UNSHARED, backend),
                 new TrustedDevice(store, backend),
                 new Table<>(store, UNSAVED + backend + "#", Codec.TEXT),
-                new Table<>(store, ACCEPTED + backend + "#", Codec.TEXT));
+                new Table<>(store, ACCEPTED + backend + "#", Codec.TEXT),
+                new Table<>(store, NOTICES + backend + "#", NOTICE_CODEC));
     }
 
     /** The times of a device's last reboot. */
@@ -78,6 +90,7 @@ public record BackendRecords(
                 DIFFERENCES,
                 ACCEPTED,
                 UNSAVED,
+                NOTICES,
                 REBOOTS)) {
             new Table<>(store, prefix + target, Codec.BYTES)
                     .removeIf(row -> row.id().isEmpty()

@@ -5,8 +5,12 @@ import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.log.Codec;
 import dev.trimtab.core.log.RecordStore;
 import dev.trimtab.core.log.Table;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
+import dev.trimtab.model.TargetId;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,13 +21,14 @@ import java.util.stream.Stream;
 
 /** The paths at which a device's configuration was imported in one way, such as whole. Thread-safe; calls block. */
 public final class ImportedPaths {
-    /** Beyond this, the oldest are forgotten. */
+    /** Beyond this, {@link #add} forgets the oldest. */
     private static final int PATHS_MAX = 1000;
 
     private static final Codec<Import[]> CODEC = Codec.json(new ObjectMapper(), Import[].class);
 
     private final Table<Import[]> table;
     private final String id;
+    private final TargetId target;
 
     /** @param revision the target's revision after the import */
     record Import(long revision, String path) {}
@@ -31,6 +36,7 @@ public final class ImportedPaths {
     ImportedPaths(RecordStore store, String prefix, BackendId backend) {
         this.table = new Table<>(store, prefix, CODEC);
         this.id = backend.toString();
+        this.target = backend.target();
     }
 
     public List<Path> paths() {
@@ -51,10 +57,37 @@ public final class ImportedPaths {
 
     /** A path that is noted already keeps its earlier revision. */
     public void add(Revision revision, List<Path> paths) {
+        add(revision, paths, true);
+    }
+
+    /** As {@link #add}, for partly imported entries. None may be forgotten, since a correction would take it for whole. */
+    public void addParts(Revision revision, List<Path> paths) {
+        add(revision, paths, false);
+    }
+
+    /** Fails if {@link #addParts} would. */
+    public void requireRoom(Collection<Path> more) {
+        if (!more.isEmpty()
+                && Stream.concat(paths().stream(), more.stream()).distinct().count() > PATHS_MAX) {
+            throw full();
+        }
+    }
+
+    private FailureException full() {
+        return new Failure.FailedPrecondition("a device can have at most " + PATHS_MAX
+                        + " partly imported entries, and this change needs more. Import their lists first: trimtab import "
+                        + target + " --path PATH")
+                .asException();
+    }
+
+    private void add(Revision revision, List<Path> paths, boolean forgetsOldest) {
         update(all -> {
             Map<String, Import> byPath = new LinkedHashMap<>();
             Stream.concat(all, paths.stream().map(path -> new Import(revision.value(), path.toString())))
                     .forEach(one -> byPath.putIfAbsent(one.path(), one));
+            if (byPath.size() > PATHS_MAX && !forgetsOldest) {
+                throw full();
+            }
             return byPath.values().stream().skip(Math.max(0, byPath.size() - PATHS_MAX));
         });
     }

@@ -97,11 +97,13 @@ public record BackendCorrections(Backends backends, ReadService reads, Transacti
         TargetSnapshot present = visible.view().snapshot();
         List<Held> holds = holds(target, request);
         List<BackendController> chosen = chosen(target, request, holds);
+        Optional<List<Revocation>> revocations = revocations(visible, chosen);
+        List<Revocation> withheld = request.access() == Access.WITHHOLD ? revocations.orElse(List.of()) : List.of();
         List<CorrectionPlan> plans = chosen.stream()
-                .map(one -> one.correctionPlan(present).keeping(ownHostKeys(one, present)))
+                .map(one -> one.correctionPlan(present, withheld).keeping(ownHostKeys(one, present)))
                 .toList();
         boolean deletesMost = plans.stream().anyMatch(CorrectionPlan::deletesMost);
-        Optional<List<Path>> revoked = revocations(visible, chosen).map(all -> entries(visible, all));
+        Optional<List<Path>> revoked = revocations.map(all -> entries(visible, all));
         String refusal = "";
         if (!request.isOfMany() && chosen.isEmpty() && !holds.isEmpty()) {
             refusal = skipped(target, holds);
@@ -138,8 +140,8 @@ public record BackendCorrections(Backends backends, ReadService reads, Transacti
         if (!request.mayDeleteMost()
                 && chosen.stream()
                         .filter(one -> ManagementPolicy.of(one.connection()).isExclusive() && one.isDevice())
-                        .anyMatch(one ->
-                                one.correctionPlan(visible.view().snapshot()).deletesMost())) {
+                        .anyMatch(one -> one.correctionPlan(visible.view().snapshot(), List.of())
+                                .deletesMost())) {
             throw new Failure.FailedPrecondition(Observed.Compared.tooManyDeletes(target)).asException();
         }
         acceptEffects(principal, visible.view().snapshot(), request, chosen);

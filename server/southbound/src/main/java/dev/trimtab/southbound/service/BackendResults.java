@@ -30,7 +30,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Waits for the backends' answers to transactions. Thread-safe. */
 public record BackendResults(Backends backends, ReadService reads, TransactionService transactions) {
@@ -54,10 +53,11 @@ public record BackendResults(Backends backends, ReadService reads, TransactionSe
     /**
      * Waits for the backends of a transaction. When the server stops, the wait ends without results; the transaction stays committed.
      *
-     * @param undoing who wants the whole transaction undone if a backend refuses it; null if it is to stay
+     * @param reader who is told the results
+     * @param undoesIfRefused whether the reader wants the whole transaction undone if a backend refuses it
      * @throws dev.trimtab.engine.failure.FailureException with {@code Refused} when it was to be undone
      */
-    public Awaited await(CommitResult commit, Duration wait, @Nullable Principal undoing) {
+    public Awaited await(CommitResult commit, Duration wait, Principal reader, boolean undoesIfRefused) {
         Map<TargetId, Revision> revisions = new HashMap<>(commit.revisions());
         revisions.putAll(commit.hidden());
         List<TargetResult> results;
@@ -69,29 +69,24 @@ public record BackendResults(Backends backends, ReadService reads, TransactionSe
         }
         Set<TargetId> missing = new HashSet<>(Sets.filter(revisions.keySet(), backends::drives));
         results.forEach(result -> missing.remove(result.target()));
-        List<TargetResult> shown = new HiddenResults(commit).of(results, missing);
+        List<TargetResult> shown = new HiddenResults(commit)
+                .of(results.stream().map(one -> shownTo(reader, one)).toList(), missing);
         for (TargetResult result : shown) {
-            if (undoing != null && result.wasRefused()) {
-                throw transactions.rollbacks().undo(undoing, result).asException();
+            if (undoesIfRefused && result.wasRefused()) {
+                throw transactions.rollbacks().undo(reader, result).asException();
             }
         }
         return new Awaited(shown, missing.isEmpty());
     }
 
-    /** Only a reader of the whole target is told where a change has overwritten something. */
-    public List<TargetResult> shownTo(Principal reader, List<TargetResult> results) {
-        return results.stream()
-                .map(result -> {
-                    int start = result.message().indexOf(TargetResult.OVERWRITTEN);
-                    Optional<VisibleTarget> target = start < 0
-                            ? Optional.empty()
-                            : reads.find(reader, Action.READ, result.target()).filter(VisibleTarget::isWhole);
-                    return start < 0
-                            ? result
-                            : result.saying(target.map(whole -> BackendPreviews.masked(whole, result.message()))
-                                    .orElse(result.message().substring(0, start) + TargetResult.OVERWRITTEN));
-                })
-                .toList();
+    /** The present secrets of the target are masked too, since a stored reason may be older than their marks. */
+    private TargetResult shownTo(Principal reader, TargetResult result) {
+        TargetResult shown = result.shownTo(reader, reads.authorizer());
+        return shown.message().isEmpty()
+                ? shown
+                : reads.find(reader, Action.READ, result.target())
+                        .map(target -> shown.saying(BackendPreviews.masked(target, shown.message())))
+                        .orElse(shown);
     }
 
     /**
@@ -106,7 +101,8 @@ public record BackendResults(Backends backends, ReadService reads, TransactionSe
                 .sorted()
                 .flatMap(target -> reads.find(principal, Action.READ, target).stream())
                 .filter(target -> target.view().snapshot().transaction() > 0)
-                .flatMap(target -> Stream.of(asOfNow(awaitPresent(target, Duration.ofNanos(end - System.nanoTime()))))
+                .flatMap(target -> Stream.of(
+                                asOfNow(awaitPresent(principal, target, Duration.ofNanos(end - System.nanoTime()))))
                         .filter(result -> switch (result.status()) {
                             case PENDING, REFUSED -> true;
                             case DIFFERS -> differsAt(target, commit.named().operations());
@@ -155,25 +151,23 @@ public record BackendResults(Backends backends, ReadService reads, TransactionSe
                         : "the backend has drifted; see 'trimtab drift " + target + "'");
     }
 
-    /** The transaction may be somebody else's, so its reason is for readers of the whole target. */
-    private TargetResult awaitPresent(VisibleTarget target, Duration wait) {
+    private TargetResult awaitPresent(Principal reader, VisibleTarget target, Duration wait) {
         TargetSnapshot now = target.view().snapshot();
         var last = new CommitResult(
                 now.transaction(),
                 now.time(),
                 Map.of(now.target(), new TargetChange(now.model().id(), now.revision(), List.of())));
         long end = System.nanoTime() + wait.toNanos();
-        Awaited awaited = await(last, wait, null);
+        Awaited awaited = await(last, wait, reader, false);
         // A refusal that is being retried may be out of date.
         while (awaited.results().stream().anyMatch(one -> one.wasRefused() && !one.isIsolated())
                 && !any(now.target(), Status::hasRefused)
                 && end - System.nanoTime() > 0) {
             Uninterruptibles.sleepUninterruptibly(RETRY_POLL);
-            awaited = await(last, Duration.ofNanos(end - System.nanoTime()), null);
+            awaited = await(last, Duration.ofNanos(end - System.nanoTime()), reader, false);
         }
         return awaited.results().stream()
                 .findFirst()
-                .map(result -> target.isWhole() ? result.saying(now.masked(result.message())) : result.saying(""))
                 .orElse(new TargetResult(
                         now.target(), now.transaction(), now.revision(), TargetResult.Status.PENDING, now.time(), ""));
     }

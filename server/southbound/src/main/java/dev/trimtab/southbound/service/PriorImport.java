@@ -82,6 +82,7 @@ final class PriorImport {
         judge(found.snapshot(present), sent);
         // What was deleted here and has not left the device yet is no colleague's.
         MissingNodes.Found shown = (skipped.isEmpty() ? missing : missing(partial, shared)).at(found, sent);
+        device.records().partial().requireRoom(shown.partial());
         return result(
                 shown.operations().isEmpty()
                         ? List.of()

@@ -190,7 +190,7 @@ public record PriorImports(Backends backends, ReadService reads, TransactionServ
         device(one.target())
                 .ifPresent(device -> device.records()
                         .partial()
-                        .add(one.revision().next(), List.copyOf(one.found().partial())));
+                        .addParts(one.revision().next(), List.copyOf(one.found().partial())));
         return one;
     }
 

@@ -132,6 +132,7 @@ public final class StateReport {
         edits.add(new Edit.Delete(state.child("drift"), "{}"));
         edits.add(new Edit.Delete(state.child("left-behind"), "[]"));
         edits.add(new Edit.Delete(state.child("set-aside"), "[]"));
+        edits.add(new Edit.Delete(state.child("overwritten"), "[]"));
         edits.add(new Edit.Delete(state.child("partly-in-effect"), "true"));
         edits.add(new Edit.Delete(state.child("master-arbitration"), "true"));
         edits.add(new Edit.Delete(state.child("observe-only"), "true"));
@@ -193,6 +194,15 @@ public final class StateReport {
                 policy == Policy.OBSERVE
                         ? new Edit.Put(state.child("observe-only"), "true", null)
                         : leaf("drift-policy", Ascii.toLowerCase(policy.name())));
+    }
+
+    /** What transactions have overwritten without consent, by their numbers. */
+    public void overwritten(Map<Long, String> texts) {
+        Path list = state.child("overwritten");
+        List<Map<String, String>> entries = texts.entrySet().stream()
+                .map(one -> Map.of("transaction", one.getKey().toString(), "text", masked(one.getValue())))
+                .toList();
+        put(entries.isEmpty() ? new Edit.Delete(list, "[]") : new Edit.Put(list, json(entries), null));
     }
 
     /** The nodes of the model that the import of an observed device skips. */

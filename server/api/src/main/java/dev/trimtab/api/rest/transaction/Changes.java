@@ -184,7 +184,7 @@ public final class Changes {
         if (options.undoIfRefused()
                 && result.index() > 0
                 && !backends.results()
-                        .await(result, options.patience().orElseThrow(), principal)
+                        .await(result, options.patience().orElseThrow(), principal, true)
                         .isComplete()) {
             return result.withNotices(result.notices()
                     .withWarning("undo-if-refused has ended with the wait. If a backend refuses transaction "
@@ -435,8 +435,8 @@ public final class Changes {
             Context ctx, Principal principal, CommitResult result, Duration wait, WriteOptions options) {
         ctx.header("Preference-Applied", "wait=" + wait.toSeconds());
         Duration left = options.undoIfRefused() ? Duration.ZERO : wait; // undoneIfRefused has waited
-        BackendResults.Awaited awaited = backends.results().await(result, left, null);
-        List<TargetResult> shown = backends.results().shownTo(principal, awaited.results());
+        BackendResults.Awaited awaited = backends.results().await(result, left, principal, false);
+        List<TargetResult> shown = awaited.results();
         awaited.refusal().ifPresent(refused -> {
             ApiPendingCommitDto pending = pendingCommit(principal, result, options.confirmation());
             String lock = pending == null

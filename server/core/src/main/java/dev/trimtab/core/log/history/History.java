@@ -1,8 +1,6 @@
 package dev.trimtab.core.log.history;
 
-import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
-import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.IdempotencyKey;
 import dev.trimtab.core.command.TargetChange;
@@ -16,7 +14,6 @@ import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.memory.WorkingMemory;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.TreeSize;
-import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -44,8 +41,6 @@ public final class History {
 
     /** A page ends with the transaction that takes it beyond so much memory. */
     private static final long PAGE_BYTES_MAX = Runtime.getRuntime().maxMemory() / 32;
-
-    private static final String HIDDEN = "the reason is shown to those who may read all of the target";
 
     private final ConfigStore store;
     private final Outcomes outcomes;
@@ -279,13 +274,9 @@ public final class History {
         return outcomes;
     }
 
-    /** An answer of a backend, whose reason may name any place of the target: it is for those who may read all of it. */
+    /** See {@link TargetResult#shownTo}. */
     public TargetResult seen(Principal principal, TargetResult result) {
-        if (result.message().isEmpty()) {
-            return result;
-        }
-        PolicyDecision reader = authorizer.decide(principal, Action.READ, result.target());
-        return result.saying(reader.allows(Path.ROOT) ? reader.masked(result.message()) : HIDDEN);
+        return result.shownTo(principal, authorizer);
     }
 
     private Optional<Transaction> seen(Principal principal, Transaction transaction) {

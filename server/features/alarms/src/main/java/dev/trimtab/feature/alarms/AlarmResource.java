@@ -106,7 +106,7 @@ record AlarmResource(
                 .withBackendsNotInSync(notInSync)
                 .withGroups(similar.entrySet().stream()
                         .limit(limit)
-                        .map(one -> dto(one.getKey(), one.getValue()))
+                        .map(one -> dto(one.getKey(), one.getValue(), rights))
                         .toList());
     }
 
@@ -142,10 +142,17 @@ record AlarmResource(
         return all;
     }
 
-    private static SimilarAlarmsDto dto(Grouping.Key key, List<AlarmGroup> alarms) {
+    private static SimilarAlarmsDto dto(Grouping.Key key, List<AlarmGroup> alarms, AlarmRights rights) {
         Alarm worst = alarms.getFirst().top();
         return new SimilarAlarmsDto(
-                key.id(), key.type(), key.value(), worst.severity().word(), alarms.size(), worst.text());
+                key.id(), key.type(), key.value(), worst.severity().word(), alarms.size(), text(worst, rights));
+    }
+
+    private static String text(Alarm alarm, AlarmRights rights) {
+        return rights.mayReadText(alarm.id())
+                ? alarm.text()
+                : "A backend of " + alarm.id().target()
+                        + " needs attention; the reason is shown to those who may read all of the target";
     }
 
     /** Returns one alarm by its id, without the alarms beneath it. */
@@ -201,7 +208,7 @@ record AlarmResource(
                 id.type(),
                 id.qualifier(),
                 alarm.severity().word(),
-                alarm.text() + otherTarget(id, rights),
+                text(alarm, rights) + otherTarget(id, rights),
                 advice.apply(id.type()),
                 alarm.page(),
                 alarm.raised(),

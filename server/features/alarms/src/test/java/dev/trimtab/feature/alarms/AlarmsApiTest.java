@@ -195,6 +195,24 @@ class AlarmsApiTest {
     }
 
     @Test
+    void whatABackendSaysIsForReadersOfTheWholeTarget() {
+        found.add(new Finding(
+                AlarmType.BACKEND_REFUSED.at(Resource.parse("acme:/"), "core"),
+                Severity.MAJOR,
+                "oslo's rate 4711 is refused"));
+        String url = alarm("type", "backend-refused").path("url").asText();
+        await().untilAsserted(() -> assertThat(rest.get(url).text()).contains("4711"));
+
+        assertThat(rest.get(ALARMS).text()).contains("4711");
+        assertThat(as("berliner", "GET", ALARMS, "").text())
+                .contains("backend-refused")
+                .doesNotContain("4711");
+        assertThat(as("berliner", "GET", url, "").text())
+                .contains("backend-refused")
+                .doesNotContain("4711");
+    }
+
+    @Test
     void nobodyWithoutRightsIsToldThatAllIsWell() {
         awaitNone();
 

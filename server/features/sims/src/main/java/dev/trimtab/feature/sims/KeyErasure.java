@@ -162,7 +162,7 @@ final class KeyErasure implements ActionHandler {
                     principal, operations, "erasure of the keys of retired SIM cards", "", Map.of(), false));
         }
         if (last != null && last.index() > 0) {
-            backendService.results().await(last, WAIT, null);
+            backendService.results().await(last, WAIT, principal, false);
         }
     }
 

@@ -45,6 +45,9 @@ public final class BackendAlarms implements AlarmSource {
     private static final AlarmType NOT_SAVED = new AlarmType(
             "backend-not-saved",
             "If somebody has edited the device, save it when their edit may stay. Otherwise check the login's rights and the device's storage; the server tries again every minute.");
+    private static final AlarmType OVERWRITTEN = new AlarmType(
+            "value-overwritten",
+            "Ask whoever has set it. An undo of the transaction brings their value back; otherwise close this alarm, which clears after a day.");
     private static final AlarmType BEHIND = new AlarmType("backend-behind", "Look at what the backend is waiting for.");
     private static final AlarmType LEFT_BEHIND = new AlarmType(
             "objects-left-behind",
@@ -117,6 +120,7 @@ public final class BackendAlarms implements AlarmSource {
                 AlarmType.BACKEND_DRIFTED,
                 NOT_VERIFIED,
                 NOT_SAVED,
+                OVERWRITTEN,
                 BEHIND,
                 LEFT_BEHIND,
                 OF_ADAPTER);
@@ -245,6 +249,7 @@ public final class BackendAlarms implements AlarmSource {
             }
 
             checkSaved(isConnected);
+            state.entries("overwritten").forEach(this::overwritten);
             String error = state.text("last-error");
             switch (sync) {
                 case "unreachable" -> {
@@ -337,6 +342,16 @@ public final class BackendAlarms implements AlarmSource {
 
         private Optional<ConnectionSettings> connection() {
             return targets.settings(target).map(settings -> settings.backends().get(name));
+        }
+
+        private void overwritten(DataNode notice) {
+            String transaction = notice.text("transaction");
+            findings.raise(new Finding(
+                            OVERWRITTEN.at(Resource.of(target), name + " " + transaction),
+                            Severity.MINOR,
+                            "Transaction " + transaction + " has overwritten what somebody had set at " + target + ": "
+                                    + notice.text("text"))
+                    .mendedAt("/history/" + transaction));
         }
 
         private void checkSaved(boolean isConnected) {
