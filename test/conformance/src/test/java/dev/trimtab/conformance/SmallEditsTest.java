@@ -103,12 +103,12 @@ class SmallEditsTest {
                 target,
                 "/interfaces",
                 IntStream.rangeClosed(1, 1001)
-                        .mapToObj(port -> "{\"name\": \"eth" + port + "\"}")
+                        .mapToObj(port -> "{\"name\": \"eth" + port + "\", \"trimtab-switching:vlans\": [10]}")
                         .collect(Collectors.joining(",", "{\"interface\": [", "]}")));
 
         String edits = IntStream.rangeClosed(1, 1001)
                 .mapToObj(port ->
-                        "{'operation': 'update', 'target': '%s', 'path': '/interfaces/interface[name=eth%d]/mtu', 'value': 9000, 'import': true}"
+                        "{'operation': 'add', 'target': '%s', 'path': '/interfaces/interface[name=eth%d]/vlans', 'value': 30}"
                                 .formatted(target, port))
                 .collect(Collectors.joining(",", "{'operations': [", "]}"));
 

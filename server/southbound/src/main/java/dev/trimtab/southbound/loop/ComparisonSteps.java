@@ -185,9 +185,9 @@ final class ComparisonSteps {
         events = events.interrupted();
     }
 
-    /** The backend has ended its session, or has not taken a new one. */
+    /** The backend has been seen without a session. While it is held, that may be another one. */
     void wasAway() {
-        if (emptiness == Emptiness.DRIFT && !next.policy().correctsDrift()) {
+        if (emptiness == Emptiness.DRIFT && !next.policy().correctsDrift() && !next.hold.isOn()) {
             emptiness = Emptiness.RESTART;
         }
     }

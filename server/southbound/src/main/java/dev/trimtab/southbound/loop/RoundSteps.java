@@ -170,8 +170,8 @@ final class RoundSteps {
             next.run(new Command.StoreLostSession(next.sent.unconfirmed()));
         }
         next.comparisons.sessionChanged();
-        if (session.number() > 0
-                || (changed.session() == 0 && !changed.problem().isEmpty())) {
+        if (changed.session() == 0
+                && (session.number() > 0 || !changed.problem().isEmpty())) {
             next.comparisons.wasAway();
         }
         session = new Session(changed.session(), false, session.traits());

@@ -393,8 +393,7 @@ final class CheckRunner {
                 delivery.suspect() == null
                         ? ""
                         : Configurations.values(delivery.suspect()).toString(),
-                state.hold().asked().answer().kind() + " "
-                        + state.watch().response().emptiness(),
+                state.hold().asked().answer().kind().name(),
                 shown.phase() + " " + shown.awaitsLateSet() + shown.differed().equals(now)
                         + (shown.hasRefused() ? shown.error() : ""));
     }
