@@ -36,7 +36,10 @@ async function signIn(page, name, password) {
 async function commit(page) {
   await page.getByText(/all rules hold|valid, with warnings/).waitFor();
   await press(page, /^Commit to /);
-  await page.getByText(/^\s*applied at /).first().waitFor();
+  await page
+    .getByText(/^\s*applied at /)
+    .first()
+    .waitFor();
 }
 
 it(`leads from an empty server to a phone that attaches in ${CLICKS_MAX} clicks`, async test => {

@@ -10,12 +10,7 @@ import { ActionButtons } from './action-buttons';
   imports: [ActionButtons],
   template: `
     @if ((isGnmiDevice() || isUnsaved()) && access() !== 'none') {
-      <tt-action-buttons
-        target="system"
-        [path]="entry()"
-        [omitted]="omitted()"
-        (called)="called.emit()"
-      />
+      <tt-action-buttons target="system" [path]="entry()" [omitted]="omitted()" (called)="called.emit()" />
     }
   `,
 })

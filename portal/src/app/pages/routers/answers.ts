@@ -59,7 +59,10 @@ export function sourceOf(
   const [model, version] = answers.model.split(' ');
   const port = answers.source === 'file' ? answers.port.trim() : '';
   const chosen = pairs({ ...connectionOf(answers), model, version, port, 'observe-only': answers.may === 'observe' });
-  const fallbacks = Object.entries(suggested).map(pair => pair.join('=')).join() || undefined;
+  const fallbacks =
+    Object.entries(suggested)
+      .map(pair => pair.join('='))
+      .join() || undefined;
   const query = { defaults: [chosen, answers.others.trim()].filter(Boolean).join(), fallbacks, 'map-names': true };
   if (answers.source === 'address') {
     const address = answers.address.trim();

@@ -1,13 +1,23 @@
 package dev.trimtab.southbound;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.RollbackCommand;
+import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.transaction.TestServer;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.Revision;
+import dev.trimtab.southbound.records.BackendRecords;
+import dev.trimtab.southbound.records.ImportedPaths;
+import dev.trimtab.southbound.service.PriorImports;
+import dev.trimtab.southbound.service.SmallEdits;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -28,6 +38,32 @@ class OrderedEntriesTest {
         assertThat(router.result(insert).status()).isEqualTo(TargetResult.Status.DIFFERS);
         assertThat(router.result(router.undo(insert)).message()).contains("/net/rule[id=1]");
         assertThat(router.device().at("/net/rule")).isEqualTo(before);
+    }
+
+    @Test
+    void editThatNeedsMorePartlyImportedEntriesThanTheLimitIsRefused() {
+        List<Operation> edits = new ArrayList<>();
+        for (String policy : List.of("a", "b")) {
+            String entry = "/net/policy[name=" + policy + "]";
+            router.device().configure(entry, ConfiguredRouter.json("{'term':[{'id':'1','action':'pass'}]}"));
+            edits.add(ConfiguredRouter.update(entry + "/term[id=1]/action", "'drop'"));
+        }
+        ImportedPaths partial =
+                new BackendRecords(router.server.store(), BackendId.of(ConfiguredRouter.ROUTER)).partial();
+        List<Path> earlier = IntStream.range(0, 999)
+                .mapToObj(i -> Path.parse("/net/policy[name=p" + i + "]"))
+                .toList();
+        partial.addParts(new Revision(1), earlier);
+        PriorImports imports = router.service().priorImports();
+
+        assertThat(imports.of(TestServer.ADMIN, new SmallEdits(edits.subList(0, 1), _ -> true))
+                        .imports())
+                .hasSize(1);
+        assertThatThrownBy(() -> imports.of(TestServer.ADMIN, new SmallEdits(edits, _ -> true)))
+                .hasMessageContaining("at most 1000 partly imported entries");
+        assertThatThrownBy(() -> partial.addParts(new Revision(2), List.of(Path.parse("/a"), Path.parse("/b"))))
+                .hasMessageContaining("trimtab import router");
+        assertThat(partial.paths()).isEqualTo(earlier);
     }
 
     @Test

@@ -12,8 +12,6 @@ import dev.trimtab.fixtures.server.ServerProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -95,29 +93,6 @@ class SmallEditsTest {
 
         undo(added);
         assertThat(vlans()).containsExactly(10, 20, 40, 50);
-    }
-
-    @Test
-    void editThatNeedsMorePartlyImportedEntriesThanTheLimitIsRefused() throws IOException {
-        device.configure(
-                target,
-                "/interfaces",
-                IntStream.rangeClosed(1, 1001)
-                        .mapToObj(port -> "{\"name\": \"eth" + port + "\", \"trimtab-switching:vlans\": [10]}")
-                        .collect(Collectors.joining(",", "{\"interface\": [", "]}")));
-
-        String edits = IntStream.rangeClosed(1, 1001)
-                .mapToObj(port ->
-                        "{'operation': 'add', 'target': '%s', 'path': '/interfaces/interface[name=eth%d]/vlans', 'value': 30}"
-                                .formatted(target, port))
-                .collect(Collectors.joining(",", "{'operations': [", "]}"));
-
-        assertThat(clients.rest("POST", TRANSACTIONS, edits.replace('\'', '"'), "")
-                        .body()
-                        .toString())
-                .contains("at most 1000 partly imported entries", "trimtab import " + target);
-        assertThat(send("GET", "/api/v1/targets/" + target, "").path("revision").asInt())
-                .isZero();
     }
 
     @Test
