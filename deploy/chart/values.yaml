@@ -10,7 +10,7 @@ image:
   pullPolicy: IfNotPresent
   pullSecrets: []
 
-# Names of existing secrets. deploy/make-secrets.sh makes all three.
+# Names of existing secrets. deploy/make-secrets.sh makes the first three.
 secrets:
   # data.key: encrypts all data. Default: NAME-data-key
   dataKey: ""
@@ -18,6 +18,9 @@ secrets:
   tls: ""
   # tls.crt, tls.key, ca.crt: between the nodes, for *.NAME-nodes.NAMESPACE.svc.DOMAIN. Default: NAME-cluster-tls
   clusterTls: ""
+  # password: the first password of admin, of 16 to 256 characters. Default: the chart makes NAME-initial-admin-password.
+  # Tools that only render the chart need a secret of your own, because each rendering has another random password.
+  adminPassword: ""
 
 cluster:
   # Whether `helm install`, or the upgrade after a failed one, creates the cluster.
@@ -42,6 +45,8 @@ backups:
   className: ""
   # The backup from which a new installation starts: newest, or a file's name. It may be on the volume of any node.
   restore: ""
+  # The account of that backup that can sign in before the restore report is acknowledged.
+  admit: ""
 
 service:
   type: ClusterIP

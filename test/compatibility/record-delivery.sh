@@ -8,7 +8,7 @@ add_delivery() {
     "$release/trimtab" up --config "$work/delivery" > "$work/delivery.log" 2>&1 &
     local server=$!
     await grep 'REST at' "$work/delivery.log"
-    password=$(sed -n 's/.*has the password \([^ ]*\) .*/\1/p' "$work/delivery.log")
+    password=$(first_password "$work/delivery.log")
     printf %s "$password" > delivery/admin-password
     echo "$password" | trimtab login --server "$url" --user admin
     add_unrestored_target

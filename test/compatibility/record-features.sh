@@ -132,7 +132,9 @@ add_hold() {
     kill "$backends"
     mkdir held
     printf '%s\n' "data = $PWD/held/data" "data-key = $PWD/data.key" 'gnmi-port = 0' 'rest-port = 19080' > "$work/held"
-    trimtab restore backup.zip --hold --config "$work/held"
+    local admit=()
+    [[ $("$release/trimtab" restore --help) != *--admit* ]] || admit=(--admit admin)
+    trimtab restore backup.zip --hold "${admit[@]}" --config "$work/held"
     "$release/trimtab" up --config "$work/held" > "$work/held.log" 2>&1 &
     await is_held
     kill $!

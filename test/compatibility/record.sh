@@ -36,6 +36,9 @@ start_server() {
     await grep 'REST at' "$work/server.log"
 }
 
+# Up to 0.8.0 the log $1 has the password, and since then it names the file.
+first_password() { sed -n 's/.*has the password \([^ ]*\) .*/\1/p' "$1" | grep . || cat "$(sed -n 's/.* is in the file \(.*\) ; .*/\1/p' "$1")"; }
+
 start_backends() {
     "$JAVA_HOME/bin/java" "-Dtrimtab.home=$home" -cp "$here/target/test-classes:$(<"$here/target/test-class-path")" "$here/Backends.java" "$home" "$work" "$backend_host" > "$work/backends.log" &
     backends=$!
@@ -108,7 +111,7 @@ start_backends
 start_server
 format=$(cut -d ' ' -f 2 data/FORMAT)
 has_features=$(git -C "$release" ls-files docs/services.md docs/concepts/services.md) # since 0.4.0
-password=$(sed -n 's/.*has the password \([^ ]*\) .*/\1/p' "$work/server.log")
+password=$(first_password "$work/server.log")
 printf %s "$password" > admin-password
 add_user
 echo "$password" | trimtab login --server $url --user admin

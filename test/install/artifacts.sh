@@ -29,9 +29,9 @@ serve() {
         kill -0 "$server" && [ "$SECONDS" -lt "$deadline" ] || { cat /tmp/log >&2; exit 1; }
         read -rt 0.2 <> <(:) || true
     done
-    said=${said#*has the password }
+    said=${said#* is in the file }
     export TRIMTAB_SESSION=/tmp/session.json
-    "$trimtab" login --server "$url" ${AUTHORITIES:+--ca "$AUTHORITIES"} --user admin <<<"${said%% *}"
+    "$trimtab" login --server "$url" ${AUTHORITIES:+--ca "$AUTHORITIES"} --user admin <"${said%% ;*}"
     "$trimtab" set -t system '/system/targets/target[name=acme]' '{"model": "aether", "version": "2.1.0"}'
     "$trimtab" set -t acme '/traffic-class[traffic-class-id=video]/description' 'größer'
     "$trimtab" get -t acme '/traffic-class[traffic-class-id=video]/description'

@@ -65,7 +65,8 @@ check_server() {
     local restored=(TRIMTAB_DATA="$work/user/second" TRIMTAB_DATA_KEY="$data.key")
     # With AOTMode=on the JVM refuses to start without its cache, which has to fit wherever the program is.
     start_server "$trimtab" TRIMTAB_JAVA_OPTIONS=-XX:AOTMode=on TRIMTAB_PORT=tcp://127.0.0.1:1 TRIMTAB_UNKNOWN=1
-    password=$(sed -n 's/.*has the password \([^ ]*\) .*/\1/p' "$work/server.log")
+    password=$(<"$(sed -n 's/.* is in the file \(.*\) ; .*/\1/p' "$work/server.log")")
+    ! grep -F -- "$password" "$work/server.log" || fail 'the log has the first password'
     expect 'logged in' "$trimtab" login --server "$url" --user admin <<<"$password"
     expect . "$trimtab" set -t system '/system/targets/target[name=acme]' '{"model": "aether", "version": "2.1.0"}'
     expect . "$trimtab" apply --yes -f workflow/library/slice-from-template.yaml
@@ -125,7 +126,7 @@ check_start() {
     cd "$work/user"
     start_server "$work/link" 'TRIMTAB_JAVA_OPTIONS=-XX:TieredStopAtLevel=1 -Dtrimtab.test.weak-password-hashes=true'
     grep -q 'weak-password-hashes has no effect' "$work/server.log" || fail "an installation takes the tests' weak hashes"
-    password=$(sed -n 's/.*has the password \([^ ]*\) .*/\1/p' "$work/server.log")
+    password=$(<"$(sed -n 's/.* is in the file \(.*\) ; .*/\1/p' "$work/server.log")")
     expect 'logged in' "$work/link" login --server "$url" --user admin <<<"$password"
     # Java searches the class path for a security provider that its runtime lacks, and then starts BouncyCastle's.
     "${as_user[@]}" "TRIMTAB_JAVA_OPTIONS=-Xlog:class+load:file=$work/user/classes" "$work/link" targets --server https://127.0.0.1:1 2>/dev/null || true

@@ -33,7 +33,7 @@ until url=$(grep -soE 'http://127\.0\.0\.1:[0-9]+$' "$work/server.log"); do
     kill -0 "$server" && [ "$SECONDS" -lt 1500 ] || fail "it does not build or start: $(cat "$work/server.log")"
     sleep 1
 done
-password=$(sed -n 's/.*has the password \([^ ]*\) .*/\1/p' "$work/server.log")
+password=$(<"$(sed -n 's/.* is in the file \(.*\) ; .*/\1/p' "$work/server.log")")
 
 # expect STATUS TEXT PATH [OPTION...]: the server answers with the status, and with the text in its body.
 expect() {

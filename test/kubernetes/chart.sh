@@ -100,7 +100,7 @@ faults() {
     await /trimtab- trimtab get -t system /system/backups --content state
     helm uninstall trimtab --namespace "$namespace" --wait
     k delete pvc data-trimtab-{0,1,2}
-    release install "$chart" "${one_machine[@]}" --set backups.restore=newest
+    release install "$chart" "${one_machine[@]}" --set backups.restore=newest,backups.admit=admin
     release upgrade "$chart" "${one_machine[@]}" --set backups.restore=
     log_in
     await_members 3

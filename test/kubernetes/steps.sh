@@ -75,10 +75,16 @@ api() { curl -sS --fail-with-body --max-time 30 --cacert "$TMPDIR/$namespace/ser
 
 send_password() { trimtab login --server "$(url)" --ca "$TMPDIR/$namespace/server/ca.crt" --user admin <"$1"; }
 
+# The chart of 0.8.0 has the password in its Job's log.
+first_password() {
+    k get secret trimtab-initial-admin-password --ignore-not-found --output 'jsonpath={.data.password}' | base64 -d | grep . ||
+        k logs job/trimtab-init | sed -n 's/.*has the password \([^ ]*\).*/\1/p'
+}
+
 # Logs in with the password of the first installation in the namespace. The Service may take a moment to get its pods.
 log_in() {
     local file=$TMPDIR/$namespace/password
-    [ -e "$file" ] || k logs job/trimtab-init | sed -n 's/.*has the password \([^ ]*\).*/\1/p' >"$file"
+    [ -e "$file" ] || first_password >"$file"
     await 'logged in' send_password "$file"
 }
 

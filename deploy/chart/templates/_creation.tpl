@@ -27,6 +27,11 @@ true
 {{ include "trimtab.name" . }}-init{{ if not .Release.IsInstall }}-{{ .Release.Revision }}{{ end }}
 {{- end -}}
 
+{{/* The secret with the first password of admin. */}}
+{{- define "trimtab.adminSecret" -}}
+{{ .Values.secrets.adminPassword | default (printf "%s-initial-admin-password" (include "trimtab.name" .)) }}
+{{- end -}}
+
 {{/* Creates the cluster only when every node has said that it is in none. The arguments are the nodes. */}}
 {{- define "trimtab.initScript" -}}
 none='"cluster" *: *""'
@@ -38,7 +43,7 @@ for node; do
   echo "a cluster exists already, at $node"
   exit 0
 done
-exec trimtab cluster init --node "$1" --if-missing --wait 600
+exec trimtab cluster init --node "$1" --if-missing --password-file "$PASSWORD_FILE" --wait 600
 {{- end -}}
 
 {{/* The first node restores the backup $0. The others offer it their backups until it runs, unless all share one volume. */}}
@@ -46,7 +51,7 @@ exec trimtab cluster init --node "$1" --if-missing --wait 600
 if [[ $POD != *-0 ]]; then
   [[ -e $TRIMTAB_DATA/FORMAT ]] || exec trimtab find-backup "$0" "$@"
 elif [[ ! -e $TRIMTAB_DATA/FORMAT ]]; then
-  file=$(trimtab find-backup "$0" "$@") && echo "$0" >"$TRIMTAB_DATA.restored" && exec trimtab restore "$file"
+  file=$(trimtab find-backup "$0" "$@") && echo "$0" >"$TRIMTAB_DATA.restored" && exec trimtab restore {{ with .Values.backups.admit }}--admit {{ . }} {{ end }}"$file"
 elif [[ ! -e $TRIMTAB_DATA.restored || $(<"$TRIMTAB_DATA.restored") != "$0" ]]; then
   echo "$0 is not restored: the claim data-$POD has other data; uninstall, and delete the data claims" >&2
   exit 1

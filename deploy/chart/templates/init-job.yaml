@@ -28,10 +28,14 @@ spec:
             requests: {cpu: 100m, memory: 512Mi}
             limits: {memory: 512Mi}
           env: {{- include "trimtab.clusterTls" . | include "trimtab.variables" | trim | nindent 12 }}
+            - {name: PASSWORD_FILE, value: /etc/trimtab/admin/password}
           volumeMounts:
+            - {name: admin, mountPath: /etc/trimtab/admin, readOnly: true}
             - {name: tmp, mountPath: /tmp}
             - {name: cluster, mountPath: /etc/trimtab/cluster, readOnly: true}
       volumes:
+        - name: admin
+          secret: {secretName: {{ include "trimtab.adminSecret" . | quote }}, defaultMode: 288} # 0440
         - name: tmp
           emptyDir: {}
         - name: cluster

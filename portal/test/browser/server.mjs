@@ -76,7 +76,8 @@ export class Portal {
       env: { ...process.env, TRIMTAB_JAVA_OPTIONS: SHORT_LIVED },
     });
     for await (const line of createInterface({ input: this.server.stdout })) {
-      this.password ??= line.match(/user admin has the password (\S+)/)?.[1];
+      const file = line.match(/ is in the file (.+) ; /)?.[1];
+      if (file) this.password = readFileSync(file, 'utf8').trim();
       this.url = line.match(/REST at (\S+)/)?.[1];
       if (this.url) break;
     }

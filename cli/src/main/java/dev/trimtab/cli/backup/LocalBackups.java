@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 record LocalBackups(Path folder) {
     static final String NEWEST = "newest";
 
-    private static final String SCHEDULED = "trimtab-\\d{8}T\\d{6}Z\\.zip";
+    private static final String SCHEDULED = "trimtab-\\d{8}T\\d{6}Z(-[0-9a-f]{8})?\\.zip";
     private static final DateTimeFormatter NAME = DateTimeFormatter.ofPattern(
                     "'trimtab-'uuuuMMdd'T'HHmmss'Z.zip'", Locale.ROOT)
             .withZone(ZoneOffset.UTC);

@@ -32,7 +32,7 @@ final class ClusterCommands {
                 cluster,
                 "init",
                 "Creates a cluster. The node becomes its first member, with all the data that it has.");
-        send(init, 60, () -> init.flag("--if-missing", "also succeeds if the cluster already exists"));
+        send(init, 60, () -> creation(init));
         Syntax join = verb(
                 cluster,
                 "join",
@@ -115,6 +115,14 @@ final class ClusterCommands {
             return settings.run(
                     "cluster", verb.spec().name(), node.get(), wait.get().toString(), value);
         });
+    }
+
+    private static Supplier<String> creation(Syntax init) {
+        var ifMissing = init.flag("--if-missing", "also succeeds if the cluster already exists");
+        var password = init.option(
+                "--password-file FILE",
+                "the first password of admin, of 16 to 256 characters; default: a random one, which is printed");
+        return () -> ifMissing.get() + " " + password.get();
     }
 
     private static Supplier<String> format(Syntax status) {

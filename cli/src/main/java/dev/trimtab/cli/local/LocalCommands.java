@@ -81,9 +81,17 @@ public final class LocalCommands {
                 "sends nothing to a backend that differs, and pauses all that acts by itself, until you decide; the default",
                 "--no-hold",
                 "sends the backup's configuration to every backend");
-        restore.executes(() -> way.get().equals("--no-hold")
-                ? settings.run("restore", "--no-hold", backup.get())
-                : settings.run("restore", backup.get()));
+        var admitted = restore.repeatedOption(
+                "--admit NAME",
+                "an account that can sign in before the restore report is acknowledged; the others wait");
+        restore.executes(() -> {
+            Stream<String> options = way.get().equals("--no-hold")
+                    ? Stream.of("--no-hold")
+                    : admitted.get().stream().map(name -> "--admit=" + name);
+            return settings.run(Stream.of(Stream.of("restore"), options, Stream.of(backup.get()))
+                    .flatMap(words -> words)
+                    .toArray(String[]::new));
+        });
         return restore;
     }
 

@@ -13,6 +13,7 @@ import dev.trimtab.store.node.ClusterSettings;
 import dev.trimtab.store.node.ClusterTls;
 import dev.trimtab.store.node.NodeAddress;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -24,6 +25,7 @@ import java.util.function.Consumer;
 /** {@code trimtab cluster}: sends one command to a node, with the cluster's certificate, and prints the answer. Or writes node files. */
 final class ClusterCommand {
     private static final String KEYS_OF = "--keys-of=";
+    private static final int PASSWORD_FILE_BYTES_MAX = 4096;
     private static final Duration RETRY = Duration.ofMillis(500);
 
     /** The node asks the others, for up to four of the longest election timeouts. */
@@ -108,7 +110,7 @@ final class ClusterCommand {
             return 0;
         }
         NodeCommand command = switch (name) {
-            case "init" -> new NodeCommand.Init(Boolean.parseBoolean(argument));
+            case "init" -> init(argument);
             case "join" -> new NodeCommand.Join(NodeAddress.parse(argument).toString());
             case "remove" -> new NodeCommand.Remove(argument);
             case "transfer-leader" -> new NodeCommand.TransferLeader(argument);
@@ -117,6 +119,21 @@ final class ClusterCommand {
         };
         send(command, NodeCommand.Done.class).lines().forEach(line -> System.out.println("trimtab: " + line));
         return 0;
+    }
+
+    /** @param argument whether a cluster may exist, a space, and the file of the first password or nothing */
+    private static NodeCommand init(String argument) throws IOException {
+        String[] words = argument.split(" ", 2);
+        boolean ifMissing = Boolean.parseBoolean(words[0]);
+        if (words.length < 2 || words[1].isEmpty()) {
+            return new NodeCommand.Init(ifMissing);
+        }
+        try (var in = Files.newInputStream(Path.of(words[1]))) {
+            return new NodeCommand.Init(
+                    ifMissing, new String(in.readNBytes(PASSWORD_FILE_BYTES_MAX), StandardCharsets.UTF_8).strip());
+        } catch (IOException e) {
+            throw new IOException("the password file " + words[1] + " cannot be read", e);
+        }
     }
 
     /** Retries only while no connection can be made, so the command is sent once. */

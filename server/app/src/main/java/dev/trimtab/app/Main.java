@@ -6,6 +6,7 @@ import dev.trimtab.core.log.Breakdown;
 import dev.trimtab.core.runtime.StartException;
 import dev.trimtab.southbound.adapter.Adapters;
 import dev.trimtab.store.version.Versions;
+import java.io.Console;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,8 +18,9 @@ import java.util.function.Supplier;
 public final class Main {
     private static final int FAILED = 1;
     private static final int USAGE = 2;
+    private static final String ADMIT = "--admit=";
     private static final String ARGUMENTS =
-            "[restore [--no-hold] FILE | reset-password [USER] | --version] [--config FILE]";
+            "[restore [--no-hold | --admit=NAME...] FILE | reset-password [USER] | --version] [--config FILE]";
 
     private Main() {}
 
@@ -46,8 +48,17 @@ public final class Main {
             if (ClusterCommand.run(List.of("bundle", "", "0", words.getLast()), file, warn) != 0) {
                 System.exit(FAILED);
             }
-        } else if (command.equals("restore") && words.size() == (words.indexOf("--no-hold") == 1 ? 3 : 2)) {
-            System.exit(Restore.run(Path.of(words.getLast()), words.size() == 2, config));
+        } else if (command.equals("restore")
+                && words.size() == 3
+                && words.get(1).equals("--no-hold")) {
+            System.exit(Restore.run(Path.of(words.getLast()), false, List.of(), config));
+        } else if (command.equals("restore")
+                && words.size() >= 2
+                && words.subList(1, words.size() - 1).stream().allMatch(word -> word.startsWith(ADMIT))) {
+            List<String> admitted = words.subList(1, words.size() - 1).stream()
+                    .map(word -> word.substring(ADMIT.length()))
+                    .toList();
+            System.exit(Restore.run(Path.of(words.getLast()), true, admitted, config));
         } else if (command.equals("new-key-file") && words.size() >= 2) {
             newKeyFile(
                     Path.of(words.get(1)), words.stream().skip(2).map(Path::of).toList(), config);
@@ -82,7 +93,10 @@ public final class Main {
 
     private static void run(ServerConfig config) {
         Upgrade.run(config, Main::say);
-        Server server = Server.start(config, Main::say);
+        boolean isTerminal = Optional.ofNullable(System.console())
+                .filter(Console::isTerminal)
+                .isPresent();
+        Server server = isTerminal ? Server.start(config, Main::say) : Server.startLogging(config, Main::say);
         Runtime.getRuntime()
                 .addShutdownHook(Thread.ofPlatform().name("trimtab-stop").unstarted(server::close));
         Sigterm.exitWithZero();

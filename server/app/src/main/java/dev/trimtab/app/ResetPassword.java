@@ -3,6 +3,7 @@ package dev.trimtab.app;
 import dev.trimtab.access.audit.AuditLog;
 import dev.trimtab.access.identity.FirstAccounts;
 import dev.trimtab.access.identity.LostPassword;
+import dev.trimtab.app.start.FirstPassword;
 import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.cluster.NodeClient;
 import dev.trimtab.cluster.NodeCommand;
@@ -16,6 +17,7 @@ import dev.trimtab.store.raft.RaftSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 
@@ -63,6 +65,10 @@ final class ResetPassword {
             FirstAccounts.ensure(store);
             String password = LostPassword.replace(store, user);
             record(config, user);
+            Restore.admit(config.data(), List.of(user));
+            if (user.equals("admin")) {
+                new FirstPassword(config).delete();
+            }
             return password;
         }
     }

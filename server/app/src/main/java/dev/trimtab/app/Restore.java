@@ -4,21 +4,29 @@ import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.core.log.backup.BackupFile;
 import dev.trimtab.core.runtime.StartException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.function.Supplier;
 
 /** {@code trimtab restore}: unpacks a backup into the data folder that a server with the same settings will use. */
 final class Restore {
     private Restore() {}
 
-    /** Gives the exit code. */
-    static int run(Path backup, boolean holds, Supplier<ServerConfig> settings) {
+    /**
+     * Gives the exit code.
+     *
+     * @param admitted the accounts that a hold does not keep from signing in
+     */
+    static int run(Path backup, boolean holds, List<String> admitted, Supplier<ServerConfig> settings) {
         try {
             ServerConfig config = settings.get();
             new BackupFile(backup).restore(config.data(), config.dataKey().read(), holds);
-            System.out.println(
-                    "trimtab: restored into " + config.data().toAbsolutePath()
-                            + "; users have the passwords of the backup. The first start ends all sessions, and lists the tokens that are valid again, even if they were revoked after the backup");
+            admit(config.data(), admitted);
+            System.out.println("trimtab: restored into " + config.data().toAbsolutePath()
+                    + "; users have the passwords of the backup. The first start ends all sessions");
+            System.out.println("trimtab: " + access(holds, admitted));
             System.out.println(
                     "trimtab: the first start takes a new data key. Change the key file "
                             + config.dataKey().path()
@@ -34,6 +42,24 @@ final class Restore {
         } catch (StartException | IOException e) {
             System.err.println("trimtab: nothing was restored: " + e.getMessage());
             return 1;
+        }
+    }
+
+    private static String access(boolean holds, List<String> admitted) {
+        if (!holds) {
+            return "the backup's users and tokens are valid again, even if they were removed after the backup";
+        }
+        return admitted.isEmpty()
+                ? "no account can sign in until the restore report is acknowledged. Run 'trimtab reset-password' now, to let an administrator in"
+                : "until the restore report is acknowledged, only these accounts can sign in: "
+                        + String.join(", ", admitted);
+    }
+
+    /** Notes the accounts for the first start of a data folder that was restored with a hold. Does nothing for any other folder. */
+    static void admit(Path data, List<String> names) throws IOException {
+        Path hold = data.resolve(BackupFile.HOLD);
+        if (Files.exists(hold)) {
+            Files.write(hold, names, StandardOpenOption.APPEND, StandardOpenOption.SYNC);
         }
     }
 }

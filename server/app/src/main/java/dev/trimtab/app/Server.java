@@ -1,10 +1,10 @@
 package dev.trimtab.app;
 
 import com.google.common.collect.ImmutableSortedMap;
-import dev.trimtab.access.identity.FirstAccounts;
 import dev.trimtab.api.gnmi.GnmiServer;
 import dev.trimtab.api.memory.RequestMemory;
 import dev.trimtab.api.rest.RestServer;
+import dev.trimtab.app.start.FirstPassword;
 import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.cluster.status.ClusterStatus;
 import dev.trimtab.core.log.encryption.KeyWrapper;
@@ -33,11 +33,14 @@ public final class Server implements AutoCloseable {
     private static final String NAME = "server-1";
 
     private final CloseStack parts = new CloseStack();
+    private final boolean showsPassword;
     private CompletableFuture<Throwable> failure = new CompletableFuture<>();
     private int gnmiPort;
     private int restPort;
 
-    private Server() {}
+    private Server(boolean showsPassword) {
+        this.showsPassword = showsPassword;
+    }
 
     private void open(ServerConfig config, int clusterVersion, Consumer<String> say) throws IOException {
         Path data = dataFolder(config.data());
@@ -99,7 +102,7 @@ public final class Server implements AutoCloseable {
                 isNew ? config.dataKey().readOrMake() : config.dataKey().read();
         RaftConfigStore store = parts.keep(RaftConfigStore.open(RaftSettings.singleNode(data, key)
                 .withTimeouts(START_MAX, config.limits().commitTimeout())));
-        FirstAccounts.ensure(store).ifPresent(password -> say.accept(FirstAccounts.announcement("admin", password)));
+        new FirstPassword(config).ensure(store, showsPassword, say);
         if (isNew) {
             say.accept(config.dataKey().advice());
         }
@@ -116,9 +119,17 @@ public final class Server implements AutoCloseable {
         return start(config, ClusterSettings.VERSION, say);
     }
 
+    /** The same where {@code say} writes to a log, which must not get the first password. */
+    static Server startLogging(ServerConfig config, Consumer<String> say) {
+        return start(new Server(false), config, ClusterSettings.VERSION, say);
+    }
+
     /** The same as a release with another cluster version would; for tests of upgrades. */
     static Server start(ServerConfig config, int clusterVersion, Consumer<String> say) {
-        var server = new Server();
+        return start(new Server(true), config, clusterVersion, say);
+    }
+
+    private static Server start(Server server, ServerConfig config, int clusterVersion, Consumer<String> say) {
         try {
             server.open(config, clusterVersion, say);
             return server;

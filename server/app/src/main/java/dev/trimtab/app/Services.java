@@ -4,6 +4,7 @@ import dev.trimtab.access.audit.AuditBackup;
 import dev.trimtab.access.credentials.ServerCredentials;
 import dev.trimtab.access.identity.CredentialVerifier;
 import dev.trimtab.access.identity.Identities;
+import dev.trimtab.access.identity.RestoredAccounts;
 import dev.trimtab.access.identity.Tokens;
 import dev.trimtab.access.oidc.OpenIdConnect;
 import dev.trimtab.api.feature.Feature;
@@ -229,15 +230,20 @@ final class Services implements AutoCloseable {
         Consumer<String> say = node.say();
         TransactionService transactions = platform.kernel().transactions();
         Identities identities = platform.base().identities();
+        Path hold = config.data().resolve(BackupFile.HOLD);
+        if (Files.exists(hold)) {
+            new RestoredAccounts(standby.store()).holdAllBut(Files.readAllLines(hold));
+        } else if (Files.exists(config.data().resolve(BackupFile.KEY_IDS))) {
+            new RestoredAccounts(standby.store()).release(); // the backup may be of a time when accounts waited
+        }
         identities
                 .signingKey()
                 .endSessionsOfBackup()
                 .ifPresent(tokens -> say.accept("the restore has ended all sessions"
-                        + (tokens.isEmpty()
+                        + (tokens.isEmpty() || Files.exists(hold)
                                 ? ""
                                 : ". These tokens are valid again, even if they were revoked after the backup: "
                                         + String.join(", ", tokens) + ". 'trimtab sessions --all' lists them")));
-        Path hold = config.data().resolve(BackupFile.HOLD);
         var restore = new RestoreHold(platform.kernel(), platform.workflows(), southbound);
         noteKeysOfRestore(restore.isDue());
         if (Files.exists(hold) || restore.isDue()) {
@@ -265,8 +271,8 @@ final class Services implements AutoCloseable {
         parts.keep(platform.workflows())
                 .start(standby.supervisor(), config.data().resolve("workflows"));
         config.backups()
-                .ifPresent(schedule ->
-                        supervise(new ScheduledBackups(schedule, platform.base().backups(), targets, clock)));
+                .ifPresent(schedule -> supervise(
+                        new ScheduledBackups(schedule, platform.base().backups(), standby.store(), targets, clock)));
         parts.keep(features.start());
     }
 

@@ -3,6 +3,7 @@ package dev.trimtab.app;
 import dev.trimtab.access.audit.AuditBackup;
 import dev.trimtab.access.audit.AuditLog;
 import dev.trimtab.access.audit.OwnTerms;
+import dev.trimtab.app.start.FirstPassword;
 import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.commit.TransactionSettings;
@@ -57,12 +58,14 @@ final class Standby implements AutoCloseable {
     private final RecentSnapshots recent;
     private final Retention retention;
     private final KeyRewrite keys;
+    private final FirstPassword firstPassword;
     private volatile Supplier<Collection<TargetSnapshot>> held;
 
     /** Returns when the configurations are restored. The caller closes {@code loading} and {@code store}, after this. */
     Standby(ServerConfig config, Loading loading, RaftConfigStore store, Clock clock) throws IOException {
         this.loading = loading;
         this.store = store;
+        this.firstPassword = new FirstPassword(config);
         Path data = config.data();
         Targets targets = loading.targets();
         this.checkpoints = new CheckpointFolder(data.resolve("checkpoints"), store.keyring());
@@ -114,6 +117,7 @@ final class Standby implements AutoCloseable {
         supervise(retention.controller(RETENTION_POLL));
         supervise(keys);
         supervise(Periodic.onEveryNode("disk-space", DISK_POLL, store::requireDiskSpace));
+        firstPassword.watch(store).ifPresent(job -> supervise(Periodic.onEveryNode("first-password", DISK_POLL, job)));
     }
 
     /** Starts what a follower runs beside them. */

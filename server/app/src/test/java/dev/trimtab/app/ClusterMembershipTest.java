@@ -297,7 +297,7 @@ class ClusterMembershipTest {
                 empty(cluster, node);
             }
 
-            assertThat(Restore.run(backup, false, () -> ServerConfig.parse(cluster.settings(2))))
+            assertThat(Restore.run(backup, false, List.of(), () -> ServerConfig.parse(cluster.settings(2))))
                     .isZero();
             cluster.start(1);
             cluster.start(2);

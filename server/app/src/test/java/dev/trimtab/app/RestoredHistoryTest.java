@@ -80,7 +80,10 @@ class RestoredHistoryTest {
                 throw new UncheckedIOException(e);
             }
             assertThat(Restore.run(
-                            folder.resolve("backup"), false, () -> ServerConfig.parse(RunningServer.settings(folder))))
+                            folder.resolve("backup"),
+                            false,
+                            List.of(),
+                            () -> ServerConfig.parse(RunningServer.settings(folder))))
                     .isZero();
         });
     }

@@ -15,6 +15,8 @@ import java.util.stream.Collectors;
 
 /** The ways in which this node gets into a cluster: it creates one, joins one, or recovers its own. Thread-safe; one at a time. */
 final class Joining {
+    private static final int GIVEN_PASSWORD_MIN = 16;
+    private static final int GIVEN_PASSWORD_MAX = 256;
     private static final Duration LEAD_MAX = Duration.ofMinutes(10);
 
     private final LocalNode node;
@@ -31,13 +33,18 @@ final class Joining {
         this.client = client;
     }
 
-    synchronized NodeCommand.Done init(boolean ifMissing, CommandAudit.Attempt attempt) throws IOException {
+    synchronized NodeCommand.Done init(NodeCommand.Init command, CommandAudit.Attempt attempt) throws IOException {
+        String given = command.password();
+        if (given != null && (given.length() < GIVEN_PASSWORD_MIN || given.length() > GIVEN_PASSWORD_MAX)) {
+            throw new ClusterException(
+                    "the first password has " + GIVEN_PASSWORD_MIN + " to " + GIVEN_PASSWORD_MAX + " characters");
+        }
         Optional<String> existing = node.membership()
                 .map(known -> "this node is a member of cluster " + known.cluster() + " already")
                 .or(() -> membersToJoin().stream()
                         .findFirst()
                         .map(other -> "cluster " + other.cluster() + " exists already, at " + other.address()));
-        if (existing.isPresent() && !ifMissing) {
+        if (existing.isPresent() && !command.ifMissing()) {
             throw new ClusterException(existing.get());
         }
         List<String> lines = new ArrayList<>();
@@ -50,9 +57,15 @@ final class Joining {
             NodeStatus self = view.self();
             lines.add("cluster " + self.cluster() + " is created, with " + self.name() + " as its first member");
         }
-        services.leading()
-                .flatMap(leading -> FirstAccounts.ensure(leading.store()))
-                .ifPresent(password -> lines.add(FirstAccounts.announcement("admin", password)));
+        String password = given == null ? FirstAccounts.randomPassword() : given;
+        if (services.leading()
+                .filter(leading -> FirstAccounts.ensure(leading.store(), password))
+                .isPresent()) {
+            lines.add(
+                    given == null
+                            ? FirstAccounts.announcement("admin", password)
+                            : "user admin is made, with the password from the file");
+        }
         return new NodeCommand.Done(lines);
     }
 

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.trimtab.access.audit.AuditFilter;
 import dev.trimtab.access.audit.AuditOffer;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A command to a node, from an operator or another node. Nodes of two releases exchange these as JSON, so commands and fields are only added.
@@ -50,8 +51,21 @@ public sealed interface NodeCommand {
     /** Answered with the position of the last entry in this node's log. */
     record LogEnd() implements NodeCommand {}
 
-    /** Creates a cluster with this node as its first member. */
-    record Init(boolean ifMissing) implements NodeCommand {}
+    /**
+     * Creates a cluster with this node as its first member.
+     *
+     * @param password of {@code admin}, if the node has no users; null for a random one, which the answer shows
+     */
+    record Init(boolean ifMissing, @Nullable String password) implements NodeCommand {
+        public Init(boolean ifMissing) {
+            this(ifMissing, null);
+        }
+
+        @Override
+        public String toString() {
+            return "Init[" + ifMissing + "]";
+        }
+    }
 
     /** Makes this node a member of the cluster of another one. */
     record Join(String through) implements NodeCommand {}

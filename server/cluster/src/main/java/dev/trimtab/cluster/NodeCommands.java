@@ -133,8 +133,7 @@ public final class NodeCommands extends Handler.Abstract {
             case NodeCommand.Serves _ ->
                 routing.await(System.nanoTime() + POLL.toNanos(), true) instanceof Routing.Local;
             case NodeCommand.LogEnd _ -> node.logEnd();
-            case NodeCommand.Init(boolean ifMissing) ->
-                audit.run(caller, command, attempt -> joining.init(ifMissing, attempt));
+            case NodeCommand.Init init -> audit.run(caller, command, attempt -> joining.init(init, attempt));
             case NodeCommand.Join(String through) -> audit.run(caller, command, attempt -> join(through, attempt));
             case NodeCommand.Recover _ -> audit.run(caller, command, joining::recover);
             case NodeCommand.SearchAudit(AuditFilter filter) -> filter.search(auditFolder);

@@ -312,10 +312,11 @@ class StartFailuresTest {
             Files.createDirectories(noted);
             Path printed = folder.resolve("stdout");
             if (!Files.exists(noted.resolve("admin-password")) && Files.exists(printed)) {
-                var password =
-                        Pattern.compile("user admin has the password (\\S+)").matcher(Files.readString(printed));
+                var password = Pattern.compile(" is in the file (.+) ; ").matcher(Files.readString(printed));
                 if (password.find()) {
-                    Files.writeString(noted.resolve("admin-password"), password.group(1));
+                    Files.writeString(
+                            noted.resolve("admin-password"),
+                            Files.readString(Path.of(password.group(1))).strip());
                 }
             }
             return noted;

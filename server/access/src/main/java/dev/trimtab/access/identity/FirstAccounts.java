@@ -20,15 +20,32 @@ public final class FirstAccounts {
      * @return the password of {@code admin} when it was made just now; it is not kept anywhere else
      */
     public static Optional<String> ensure(ConfigStore store) {
-        var accounts = new Accounts(store);
-        if (accounts.exist()) {
-            return Optional.empty();
+        String password = randomPassword();
+        return ensure(store, password) ? Optional.of(password) : Optional.empty();
+    }
+
+    /** The same with a given password. Returns whether the user was made just now. */
+    public static boolean ensure(ConfigStore store, String password) {
+        if (exist(store)) {
+            return false;
         }
-        var random = new SecureRandom();
-        String password = PasswordHash.randomPassword(random);
-        var login = new Account.Password(PasswordHash.of(password, random));
-        var admin = new Account("admin", "", Set.of(Account.ADMINISTRATOR), false, login);
-        return accounts.beginStrict(admin) ? Optional.of(password) : Optional.empty();
+        var login = new Account.Password(PasswordHash.of(password, new SecureRandom()));
+        return new Accounts(store).beginStrict(new Account("admin", "", Set.of(Account.ADMINISTRATOR), false, login));
+    }
+
+    public static boolean exist(ConfigStore store) {
+        return new Accounts(store).exist();
+    }
+
+    public static String randomPassword() {
+        return PasswordHash.randomPassword(new SecureRandom());
+    }
+
+    /** A text that changes with the password of {@code admin}; empty if there is no such user. */
+    public static Optional<String> passwordStamp(ConfigStore store) {
+        return new Accounts(store)
+                .find("admin")
+                .map(admin -> admin.login() instanceof Account.Password(PasswordHash hash) ? hash.stamp() : "");
     }
 
     /** What the operator must be told at each start about how passwords are kept. */

@@ -42,7 +42,7 @@ public record Identities(
         var passwords = new Passwords(accounts, clock);
         var sessions = new Sessions(accounts, passwords, tokens);
         var serviceTokens = new ServiceTokens(accounts, clock);
-        var own = Stream.of(sessions, serviceTokens, passwords);
+        var own = Stream.of(sessions, serviceTokens, passwords).map(new RestoredAccounts(store)::guard);
         var people = new People(
                 accounts,
                 passwords,

@@ -23,6 +23,7 @@ public final class LostPassword {
         String password = PasswordHash.randomPassword(random);
         var login = new Account.Password(PasswordHash.of(password, random));
         accounts.change(name, present -> Optional.of(administrator(name, present, login)));
+        new RestoredAccounts(store).admit(name);
         return password;
     }
 

@@ -2,6 +2,7 @@ package dev.trimtab.api.rest;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.access.identity.People;
+import dev.trimtab.access.identity.RestoredAccounts;
 import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.Dtos;
 import dev.trimtab.api.rest.target.DriftResource;
@@ -77,7 +78,7 @@ record RestoreReportResource(
     }
 
     RestoreReportDto acknowledge(Call<?> call) {
-        return change(call, last -> {
+        RestoreReportDto report = change(call, last -> {
             List<PausedWorkDto> paused = paused(last);
             if (!paused.isEmpty()) {
                 throw refusal("first resume or drop what is paused, such as "
@@ -85,6 +86,8 @@ record RestoreReportResource(
             }
             return last.acknowledged(call.principal().subject());
         });
+        new RestoredAccounts(kernel.store()).release();
+        return report;
     }
 
     private RestoreReportDto change(Call<?> call, UnaryOperator<LastRestore> change) {

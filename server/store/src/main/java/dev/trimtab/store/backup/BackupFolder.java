@@ -16,13 +16,15 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The folder of scheduled backups. A file's name says when it was taken; files with other names are never touched. */
+/** The folder of scheduled backups. A file's name says when it was taken, and of which store; files with other names are never touched. */
 public final class BackupFolder {
-    private static final DateTimeFormatter NAME = DateTimeFormatter.ofPattern(
-                    "'trimtab-'uuuuMMdd'T'HHmmss'Z.zip'", Locale.ROOT)
-            .withZone(ZoneOffset.UTC);
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
+    private static final Pattern NAME = Pattern.compile("trimtab-(\\d{8}T\\d{6}Z)(-[0-9a-f]{8})?\\.zip");
     private static final String UNFINISHED = ".unfinished";
 
     private final Path folder;
@@ -34,7 +36,7 @@ public final class BackupFolder {
         this.folder = folder.toAbsolutePath();
     }
 
-    /** The oldest first. */
+    /** Those of all stores, the oldest first. */
     public List<Saved> list() throws IOException {
         return files().stream()
                 .flatMap(file -> timeOf(file.getFileName().toString()).map(time -> new Saved(file, time)).stream())
@@ -42,11 +44,22 @@ public final class BackupFolder {
                 .toList();
     }
 
+    /** The same for one store. */
+    List<Saved> list(String store) throws IOException {
+        return list().stream()
+                .filter(one -> one.file().endsWith(name(store, one.time())))
+                .toList();
+    }
+
+    private static String name(String store, Instant time) {
+        return "trimtab-" + TIME.format(time) + "-" + store + ".zip";
+    }
+
     /** The file gets its name when the disk has all of it. */
-    Saved save(Backups.Backup backup, Instant time) throws IOException {
+    Saved save(String store, Backups.Backup backup, Instant time) throws IOException {
         deleteUnfinished();
-        Path file = folder.resolve(NAME.format(time));
-        Path draft = folder.resolve(NAME.format(time) + UNFINISHED);
+        Path file = folder.resolve(name(store, time));
+        Path draft = folder.resolve(name(store, time) + UNFINISHED);
         try {
             try (var channel = FileChannel.open(draft, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
                 backup.writeTo(new BufferedOutputStream(Channels.newOutputStream(channel)));
@@ -60,10 +73,11 @@ public final class BackupFolder {
         return new Saved(file, time);
     }
 
-    /** Deletes the oldest until {@code keep} are left. The one just taken stays, even if a wrong clock has dated others after it. */
-    void prune(Saved taken, int keep) throws IOException {
-        List<Saved> others =
-                list().stream().filter(one -> !one.file().equals(taken.file())).toList();
+    /** Deletes a store's oldest until {@code keep} are left. The one just taken stays, even if a wrong clock has dated others after it. */
+    void prune(String store, Saved taken, int keep) throws IOException {
+        List<Saved> others = list(store).stream()
+                .filter(one -> !one.file().equals(taken.file()))
+                .toList();
         for (Saved old : others.subList(0, Math.max(0, others.size() - (keep - 1)))) {
             Files.deleteIfExists(old.file());
         }
@@ -88,8 +102,9 @@ public final class BackupFolder {
     }
 
     private static Optional<Instant> timeOf(String name) {
+        Matcher parts = NAME.matcher(name);
         try {
-            return Optional.of(NAME.parse(name, Instant::from));
+            return parts.matches() ? Optional.of(TIME.parse(parts.group(1), Instant::from)) : Optional.empty();
         } catch (DateTimeParseException _) {
             return Optional.empty();
         }

@@ -2,6 +2,9 @@ package dev.trimtab.store.backup;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import dev.trimtab.core.feed.Targets;
+import dev.trimtab.core.log.Codec;
+import dev.trimtab.core.log.RecordStore;
+import dev.trimtab.core.log.Table;
 import dev.trimtab.core.runtime.controller.Controller;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.tree.Edit;
@@ -12,12 +15,14 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,12 +32,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes a backup whenever the newest one in the folder is older than the interval, and reports under {@code /system/backups}.
+ * Takes a backup whenever the newest one of this store in the folder is older than the interval, and reports under {@code /system/backups}.
  *
  * <p>The folder is its only memory, so a restart or a new leader neither skips a backup nor takes one twice. See ADR 61.
  */
 public final class ScheduledBackups implements Controller {
     private static final Logger log = LoggerFactory.getLogger(ScheduledBackups.class);
+    private static final SecureRandom RANDOM = new SecureRandom();
     private static final Path STATE = Path.parse("/system/backups");
     private static final Duration POLL = Duration.ofSeconds(30);
     /** Each attempt may write the whole data folder to a disk that is full. */
@@ -41,6 +47,9 @@ public final class ScheduledBackups implements Controller {
     private final BackupSchedule schedule;
     private final BackupFolder folder;
     private final Backups backups;
+    /** Random, so a server on an emptied data folder has another one. A restore brings it back. */
+    private final Table<String> storeId;
+
     private final Targets targets;
     private final InstantSource clock;
     private volatile @Nullable Problem problem;
@@ -48,7 +57,9 @@ public final class ScheduledBackups implements Controller {
 
     private record Problem(Instant time, String reason) {}
 
-    public ScheduledBackups(BackupSchedule schedule, Backups backups, Targets targets, InstantSource clock) {
+    public ScheduledBackups(
+            BackupSchedule schedule, Backups backups, RecordStore store, Targets targets, InstantSource clock) {
+        this.storeId = new Table<>(store, "backups/store-id", Codec.TEXT);
         this.schedule = schedule;
         this.folder = new BackupFolder(schedule.folder());
         this.backups = backups;
@@ -98,10 +109,11 @@ public final class ScheduledBackups implements Controller {
         }
         List<Saved> saved = List.of();
         try {
-            saved = folder.list();
+            String id = storeId.getOrCreate(Table.ONLY, () -> HexFormat.of().toHexDigits(RANDOM.nextInt()));
+            saved = folder.list(id);
             if (last != null || !next(saved, now).isAfter(now)) {
-                take(now);
-                saved = folder.list();
+                take(id, now);
+                saved = folder.list(id);
             }
         } catch (IOException | UncheckedIOException | FailureException e) {
             log.atWarn().setCause(e).log("a scheduled backup failed");
@@ -110,15 +122,15 @@ public final class ScheduledBackups implements Controller {
         report(saved, now);
     }
 
-    private void take(Instant now) throws IOException {
+    private void take(String id, Instant now) throws IOException {
         Optional<Backups.Backup> begun = backups.beginIfFree();
         if (begun.isEmpty()) {
             return; // somebody downloads one; it is still due at the next poll
         }
         try (Backups.Backup backup = begun.get()) {
-            Saved taken = folder.save(backup, now);
+            Saved taken = folder.save(id, backup, now);
             log.atInfo().addKeyValue("file", taken.file()).log("a scheduled backup was taken");
-            folder.prune(taken, schedule.keep());
+            folder.prune(id, taken, schedule.keep());
             problem = null;
         }
     }

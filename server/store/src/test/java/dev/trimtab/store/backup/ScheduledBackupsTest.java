@@ -59,15 +59,20 @@ class ScheduledBackupsTest {
     }
 
     private void restart() {
-        scheduled =
-                new ScheduledBackups(new BackupSchedule(folder, Duration.ofHours(1), 2), backups, targets, () -> now);
+        startOn(store);
+    }
+
+    private void startOn(ConfigStore one) {
+        scheduled = new ScheduledBackups(
+                new BackupSchedule(folder, Duration.ofHours(1), 2), backups, one, targets, () -> now);
     }
 
     private List<String> filesAt(int minutes) throws IOException {
         now = NOON.plus(Duration.ofMinutes(minutes));
         scheduled.poll();
         try (var files = Files.list(folder)) {
-            return files.map(file -> file.getFileName().toString().replaceAll("trimtab-20261121T(\\d{4})00Z.zip", "$1"))
+            return files.map(file ->
+                            file.getFileName().toString().replaceAll("trimtab-20261121T(\\d{4})00Z-\\w{8}.zip", "$1"))
                     .sorted()
                     .toList();
         }
@@ -80,6 +85,18 @@ class ScheduledBackupsTest {
         assertThat(filesAt(59)).containsExactly("1200");
         assertThat(filesAt(60)).containsExactly("1200", "1300");
         assertThat(filesAt(300)).containsExactly("1300", "1700");
+    }
+
+    @Test
+    void serverOnAnEmptiedDataFolderLeavesTheEarlierBackups() throws IOException {
+        filesAt(0);
+        filesAt(60);
+        try (ConfigStore empty = ConfigStore.inMemory()) {
+            startOn(empty);
+            assertThat(filesAt(61)).containsExactly("1200", "1300", "1301");
+            filesAt(121);
+            assertThat(filesAt(181)).containsExactly("1200", "1300", "1401", "1501");
+        }
     }
 
     @Test

@@ -41,7 +41,7 @@ public final class BackupFile {
     /** The file that marks a backup. It stays in a restored folder until a server opens that. */
     public static final String MARK = "BACKUP";
 
-    /** The file in a restored folder that asks its first leader to hold all backends. */
+    /** The file in a restored folder that asks its first leader to hold all backends, and all accounts but those on its lines. */
     public static final String HOLD = "HOLD";
 
     /** The file in a restored folder that tells its first leader the ids in the key file of the restore, one on each line. */
