@@ -52,6 +52,17 @@ describe('a new user', () => {
     await page.getByRole('link', { name: 'Changes', exact: true }).waitFor();
   });
 
+  it('gets no role back from a form that was open while it was taken away', async () => {
+    await portal.request('POST', '/api/v1/users', { name: 'olaf', groups: ['operator', 'reader'] });
+    const page = await portal.signedIn('people');
+    await page.getByRole('button', { name: 'Edit olaf' }).click();
+    await page.getByLabel('Description').fill('night shift');
+    await portal.request('PATCH', '/api/v1/users/olaf', { groups: ['reader'] });
+    await page.getByRole('button', { name: 'Save' }).click();
+    await page.getByRole('row', { name: /olaf.*night shift/ }).waitFor();
+    assert.deepEqual((await portal.request('GET', '/api/v1/users/olaf')).groups, ['reader']);
+  });
+
   it('is removed only after a second question', async () => {
     await portal.request('POST', '/api/v1/users', { name: 'otto', groups: ['reader'] });
     const page = await portal.signedIn('people');

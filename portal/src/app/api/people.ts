@@ -20,7 +20,10 @@ export interface Account {
   tokens?: Token[];
 }
 
-export type Changes = Partial<Pick<Account, 'description' | 'groups' | 'disabled'>>;
+export type Changes = Partial<Pick<Account, 'description' | 'groups' | 'disabled'>> & {
+  /** What the changed values were. The server refuses the change if they are different by now. */
+  expected?: Partial<Pick<Account, 'description' | 'groups'>>;
+};
 
 @Injectable({ providedIn: 'root' })
 export class People {

@@ -117,7 +117,7 @@ export class GroupNote {
     await this.attempt.run(async () => {
       const known = (await this.people.list('users')).find(user => user.name === name);
       const groups = [...new Set([...(known?.groups ?? []), group, ...role.groups])];
-      if (known) await this.people.change('users', name, { groups });
+      if (known) await this.people.change('users', name, { groups, expected: { groups: known.groups } });
       this.added.set({ name, group, password: known ? undefined : await this.people.add('users', name, { groups }) });
       this.read.reload();
     });

@@ -54,6 +54,15 @@ export class AccountForm {
   private async save(): Promise<void> {
     if (!this.roles().isComplete()) return;
     const { name, description } = this.typed();
-    this.saved.emit({ name, changes: { description, groups: this.roles().all() } });
+    const [shown, groups] = [this.account(), this.roles().all()];
+    this.saved.emit({ name, changes: shown ? difference(shown, description, groups) : { description, groups } });
   }
+}
+
+/** Only what was changed, on condition of what the form has shown. */
+function difference(shown: Account, description: string, groups: string[]): Changes {
+  const hasOtherText = description !== shown.description;
+  const hasOtherGroups = groups.length !== shown.groups.length || groups.some(group => !shown.groups.includes(group));
+  const changed = (values: Pick<Account, 'description' | 'groups'>) => ({ ...(hasOtherText && { description: values.description }), ...(hasOtherGroups && { groups: values.groups }) });
+  return { ...changed({ description, groups }), expected: changed(shown) };
 }

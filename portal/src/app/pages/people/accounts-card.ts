@@ -69,7 +69,12 @@ export class AccountsCard {
   }
 
   protected change(account: Account, changes: Changes): Promise<void> {
-    return this.run(() => this.api.change(this.kind(), account.name, changes));
+    return this.run(() =>
+      this.api.change(this.kind(), account.name, changes).catch((refusal: unknown) => {
+        this.accounts.reload(); // the form then shows what somebody else has changed
+        throw refusal;
+      }),
+    );
   }
 
   protected remove(account: Account): Promise<void> {

@@ -696,6 +696,14 @@ components:
         description: {type: string, maxLength: 200}
         groups: *groups
         disabled: {type: boolean}
+        expected:
+          title: ExpectedAccount
+          type: object
+          additionalProperties: false
+          description: The values that you have seen. If the account has others by now, the answer is 409 and nothing changes.
+          properties:
+            description: {type: string, maxLength: 200}
+            groups: *groups
     ServiceAccount:
       type: object
       required: [name, description, groups, disabled, tokens]

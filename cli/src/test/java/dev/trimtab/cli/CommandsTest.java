@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.trimtab.cli.common.Terminal;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine.Help.Ansi;
 
 class CommandsTest {
     private static final String GOLD = "/traffic-class[traffic-class-id=gold]";
@@ -147,6 +149,26 @@ class CommandsTest {
             assertThat(server.last().headers()).containsEntry("authorization", "Bearer secret");
             assertThat(other.last().headers()).doesNotContainKey("authorization");
         }
+    }
+
+    @Test
+    void passwordGoesToTheServerThatTheEnvironmentNames() throws IOException {
+        try (var other = new ScriptedServer().answer("POST /api/v1/login", 200, "{\"token\": \"there\"}")) {
+            assertThat(logInWith(other.url() + "," + server.url().replace("127.0.0.1", "localhost")))
+                    .isZero();
+            assertThat(other.last().headers().get("authorization")).startsWith("Basic ");
+            assertThat(logInWith("localhost")).isEqualTo(2);
+        }
+    }
+
+    private int logInWith(String servers) {
+        var terminal = new Terminal(
+                new ByteArrayInputStream("password".getBytes(StandardCharsets.UTF_8)),
+                new PrintWriter(new StringWriter()),
+                new PrintWriter(new StringWriter()),
+                Ansi.OFF,
+                Map.of("TRIMTAB_SESSION", place.session().toString(), "TRIMTAB_SERVER", servers));
+        return Main.run(terminal, "login", "--user", "admin");
     }
 
     @Test

@@ -104,7 +104,7 @@ public final class AccountCommands {
                 _ -> {
                     Boolean disabled =
                             state.get().isEmpty() ? null : state.get().equals("--disable");
-                    var body = new AccountChangesDto(account.description(), account.groups(), disabled);
+                    var body = new AccountChangesDto(account.description(), account.groups(), disabled, null);
                     if (body.equals(new AccountChangesDto())) {
                         throw new WrongInputException(
                                 "nothing to change: give --groups, --description, --disable or --enable");

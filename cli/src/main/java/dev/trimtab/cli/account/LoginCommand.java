@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
             "",
             "If the server has an identity provider, you confirm the login with a code, in a browser on any machine.",
             "With --user, or if no provider answers, the command asks for the password. Without a terminal, it reads the password from standard input.",
-            "The server, the user and the TLS files default to those of the last login.",
+            "The server, the user and the TLS files default to those of the last login. TRIMTAB_SERVER comes before the last login, with TRIMTAB_CA_FILE, TRIMTAB_CERT_FILE and TRIMTAB_KEY_FILE.",
             "The token is kept in ~/.config/trimtab/session.json, or in the file that TRIMTAB_SESSION names."
         })
 public final class LoginCommand implements Callable<Integer> {

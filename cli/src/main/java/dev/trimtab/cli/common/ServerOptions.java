@@ -7,7 +7,9 @@ import dev.trimtab.client.TlsFiles;
 import dev.trimtab.client.WrongInputException;
 import java.io.IOException;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -15,12 +17,13 @@ import java.util.stream.Stream;
 /** Which server, and in whose name. */
 public final class ServerOptions extends Arguments {
     private static final URI DEFAULT = URI.create("http://127.0.0.1:8080");
+    private static final String SERVER = "TRIMTAB_SERVER";
 
     private final Terminal terminal;
 
     private final Supplier<Optional<URI>> server = optionOf(
             "--server URL",
-            "the server's URL; default: the server of the last login, or http://127.0.0.1:8080",
+            "the server's URL; default: TRIMTAB_SERVER, the server of the last login, or http://127.0.0.1:8080",
             URI.class);
 
     private final Supplier<Optional<Path>> tokenFile =
@@ -105,13 +108,46 @@ public final class ServerOptions extends Arguments {
         }
         TlsFiles known = session.map(Session::tls).orElse(TlsFiles.NONE);
         return new TlsFiles(
-                authorities.get().orElse(known.authorities()),
-                certificate.get().orElse(known.certificate()),
-                key.get().or(certificate).orElse(known.key()));
+                authorities.get().or(() -> file("TRIMTAB_CA_FILE")).orElse(known.authorities()),
+                certificate.get().or(() -> file("TRIMTAB_CERT_FILE")).orElse(known.certificate()),
+                key.get().or(certificate).or(() -> file("TRIMTAB_KEY_FILE")).or(() -> file("TRIMTAB_CERT_FILE")).orElse(known.key()));
     }
 
     private URI address(Optional<Session> last) {
-        return server.get().or(() -> last.map(Session::server)).orElse(DEFAULT);
+        return server.get()
+                .or(() -> ofEnvironment(last.map(Session::server)))
+                .or(() -> last.map(Session::server))
+                .orElse(DEFAULT);
+    }
+
+    /** The variable may list the nodes of a cluster. The node of the last login is preferred, because the token goes only there. */
+    private Optional<URI> ofEnvironment(Optional<URI> last) {
+        List<URI> nodes = variable(SERVER).stream()
+                .flatMap(urls -> Stream.of(urls.split(",", -1)))
+                .map(String::strip)
+                .filter(url -> !url.isEmpty())
+                .map(ServerOptions::url)
+                .toList();
+        return last.filter(nodes::contains).or(() -> nodes.stream().findFirst());
+    }
+
+    private static URI url(String text) {
+        try {
+            return checked(new URI(text));
+        } catch (URISyntaxException | WrongInputException _) {
+            throw new WrongInputException(SERVER + " has '" + text + "', which is not a URL such as " + DEFAULT);
+        }
+    }
+
+    private Optional<String> variable(String name) {
+        return Optional.ofNullable(terminal.environment().get(name)).filter(text -> !text.isBlank());
+    }
+
+    /** The clients' TLS files belong to the server that the environment names. */
+    private Optional<Path> file(String name) {
+        return variable(name)
+                .filter(_ -> server.get().isEmpty() && variable(SERVER).isPresent())
+                .map(Path::of);
     }
 
     public SessionFile session() {

@@ -10,7 +10,6 @@ import dev.trimtab.app.keys.KeysFeature;
 import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.feature.alarms.AlarmsFeature;
 import dev.trimtab.feature.alarms.source.BackendAlarms;
-import dev.trimtab.feature.alarms.source.ModelAlarms;
 import dev.trimtab.feature.alarms.source.NodeAlarms;
 import dev.trimtab.feature.alarms.source.ServerAlarms;
 import dev.trimtab.feature.approvals.ApprovalsFeature;
@@ -134,7 +133,6 @@ public final class FeatureList {
                 () -> p.features().advice(),
                 new ServerParts.Alarms(
                         keyFiles,
-                        () -> new ModelAlarms(p.kernel().models()),
                         () -> new ServerAlarms(
                                 p.kernel(),
                                 p.base().supervisor(),

@@ -157,6 +157,24 @@ class StoredCredentialsTest {
     }
 
     @Test
+    void credentialsInUseCannotBeRemoved() {
+        String used = LAB.replace("lab", "used");
+        String target = "/system/targets/target[name=user]";
+        ok("PUT", used, "{'files': {'token': 'swordfish-3'}}");
+        ok("PUT", SYSTEM + "/data?path=" + target, "{'model': 'aether', 'version': '2.1.0', 'adapter-access': {'credentials': ['used']}}");
+        String proxy = "/system/proxies/proxy[name=user]";
+        ok("PUT", SYSTEM + "/data?path=" + proxy, "{'url': 'http://127.0.0.1:1', 'credentials': 'used'}");
+
+        Answer refused = send("DELETE", used, "");
+
+        assertThat(refused.status()).isEqualTo(422);
+        assertThat(refused.body().toString()).contains(target + "/adapter-access/credentials", proxy + "/credentials");
+        ok("DELETE", SYSTEM + "/data?path=" + proxy, "");
+        ok("DELETE", SYSTEM + "/data?path=" + target + "/adapter-access", "");
+        ok("DELETE", used, "");
+    }
+
+    @Test
     void eventsDoNotHaveThem() throws Exception {
         try (Stream<String> events = server.events("admin")) {
             ok("PUT", LAB.replace("lab", "told") + "&comment=last-one", "{'files': {'token': 'swordfish-2'}}");

@@ -143,7 +143,7 @@ final class ConfiguredRouter implements AutoCloseable {
     void mark(String... paths) {
         MODELS.require(new ModelId("net", "1.0.0"))
                 .model()
-                .mark(new SecretPaths(Optional.empty(), Set.of(paths), Set.of()));
+                .mark(new SecretPaths(false, Set.of(paths), Set.of()));
     }
 
     static String json(String text) {

@@ -7,7 +7,6 @@ import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.MarkedSecrets;
 import dev.trimtab.engine.schema.SecretPaths;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -15,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class DefaultSecretsTest {
 
     private static List<String> marked(LoadedModel model) {
-        return model.secretsOf(SecretPaths.NONE.decided()).beyond(MarkedSecrets.NONE);
+        return model.secretsOf(SecretPaths.DEFAULT).beyond(MarkedSecrets.NONE);
     }
 
     @Test
@@ -35,7 +34,7 @@ class DefaultSecretsTest {
     void keyAndItsCopiesAreMarkedTogetherAndMaskedInTexts() {
         LoadedModel model = ModelCatalog.openconfig("openconfig-keychain");
         for (String path : List.of("/keychains/keychain/name", "/keychains/*/state/name")) {
-            model.mark(new SecretPaths(Optional.empty(), Set.of(path), Set.of()));
+            model.mark(new SecretPaths(false, Set.of(path), Set.of()));
             assertThat(model.root().marks().beyond(MarkedSecrets.NONE))
                     .containsExactly(
                             "/keychains/keychain/config/name",

@@ -8,6 +8,7 @@ import dev.trimtab.connections.Credentials;
 import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.admission.Verdict;
 import dev.trimtab.core.admission.Write;
+import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.candidate.UnreadableWrites;
@@ -19,6 +20,7 @@ import dev.trimtab.model.Violation;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,15 +28,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Refuses stored credentials that are no set of files, or that a folder would hide. No message quotes them.
+ * Refuses stored credentials that are no set of files, or that a folder would hide, and the removal of those in use. No message quotes them.
  *
  * @param folders has the folders of credentials
  */
 public record CredentialValidation(Path folders, Authorizer authorizer) implements AdmissionCheck {
     private static final int FILES_MAX = 32;
+    private static final int USERS_TOLD = 10;
     private static final int BYTES_MAX = 1 << 20;
     private static final Pattern FILE = Pattern.compile("[a-zA-Z_][a-zA-Z0-9_.\\-]{0,62}");
     private static final Map<String, Function<Map<String, String>, Stream<String>>> PINS =
@@ -65,7 +69,29 @@ public record CredentialValidation(Path folders, Authorizer authorizer) implemen
                     .ifPresent(problem -> violations.add(new Violation(
                             CredentialList.path(name).child("files"), "credentials", null, problem, null)));
         }
+        Set<String> removed = before.names().stream()
+                .filter(name -> after.text(name).isEmpty() && !Credentials.hasFolder(folders, name))
+                .collect(Collectors.toSet());
+        CredentialUsers.of(removed, write.systemAfter())
+                .asMap()
+                .forEach((name, users) -> violations.add(
+                        new Violation(CredentialList.path(name), "credentials", null, inUse(write, users), null)));
         return Verdict.ofSettings(violations);
+    }
+
+    /** Names only the settings that the author may read. */
+    private String inUse(Write write, Collection<dev.trimtab.model.Path> users) {
+        var readable = authorizer.decide(write.command().principal(), Action.READ, TargetId.SYSTEM);
+        List<String> told = users.stream()
+                .filter(readable::allows)
+                .map(Object::toString)
+                .sorted()
+                .limit(USERS_TOLD)
+                .toList();
+        int more = users.size() - told.size();
+        return "the credentials are in use by "
+                + (told.isEmpty() ? "settings that you may not read" : String.join(", ", told))
+                + (more > 0 && !told.isEmpty() ? " and " + more + " more" : "");
     }
 
     private Optional<String> problem(String name, JsonNode files) {

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -60,6 +61,9 @@ public final class People {
      * @param description empty to leave it as it is; the same for the others
      */
     public record Changes(Optional<String> description, Optional<Set<String>> groups, Optional<Boolean> disabled) {}
+
+    /** What an account must have for a change; empty for any value. */
+    public record Expected(Optional<String> description, Optional<Set<String>> groups) {}
 
     /** A password that was set, with a warning if it is weak. */
     public record SetPassword(String text, Optional<String> warning) {
@@ -198,8 +202,26 @@ public final class People {
     }
 
     public void change(Principal by, Kind kind, String name, Changes changes) {
+        change(by, kind, name, changes, new Expected(Optional.empty(), Optional.empty()));
+    }
+
+    /** The same, unless somebody has changed what the caller has seen. */
+    public void change(Principal by, Kind kind, String name, Changes changes, Expected expected) {
         requireAdministrator(by);
-        change(kind, name, account -> changed(account, changes));
+        change(kind, name, account -> {
+            if (!expected.groups().orElse(account.groups()).equals(account.groups())) {
+                throw changedMeanwhile(name, "groups are " + new TreeSet<>(account.groups()));
+            }
+            if (!expected.description().orElse(account.description()).equals(account.description())) {
+                throw changedMeanwhile(name, "description is '" + account.description() + "'");
+            }
+            return changed(account, changes);
+        });
+    }
+
+    private static FailureException changedMeanwhile(String name, String fact) {
+        return new Failure.FailedPrecondition("somebody has changed '" + name + "' meanwhile: its " + fact)
+                .asException();
     }
 
     private static Account changed(Account account, Changes changes) {

@@ -40,6 +40,18 @@ class PeopleTest {
     }
 
     @Test
+    void changeThatExpectsOtherGroupsBringsNoRoleBack() {
+        users.add("alma", "reader");
+        var seen = new People.Expected(Optional.empty(), Optional.of(Set.of("reader", "operator")));
+
+        failure(
+                Failure.FailedPrecondition.class,
+                () -> users.people().change(ADMIN, Kind.USER, "alma", groups("operator", "auditor"), seen));
+
+        assertThat(users.people().require(ADMIN, Kind.USER, "alma").groups()).containsExactly("reader");
+    }
+
+    @Test
     void lastAdministratorWhoIsNotDisabledStays() {
         users.add("alma", Account.ADMINISTRATOR);
         users.change("alma", disabled(true));

@@ -13,6 +13,6 @@ public record ModelSettings(
         ModelDescription description, PluginSettings plugin, SecretPaths secrets, Map<String, String> waivers) {
 
     public ModelSettings(ModelDescription description, PluginSettings plugin) {
-        this(description, plugin, SecretPaths.NONE, Map.of());
+        this(description, plugin, SecretPaths.DEFAULT, Map.of());
     }
 }

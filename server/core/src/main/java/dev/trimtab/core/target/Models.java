@@ -174,14 +174,13 @@ public final class Models {
         put(served.id(), new Entry(served, Optional.of(settings)));
     }
 
-    /** What a model's settings say of secrets. For a new model that is what its newest version says, and the defaults. */
+    /** What a model's settings say of secrets. For a new model that is what its newest version says, or else the defaults. */
     public SecretPaths secrets(ModelId id) {
         return settings(id)
                 .map(ModelSettings::secrets)
                 .orElseGet(() -> newestVersion(id)
                         .map(ModelSettings::secrets)
-                        .orElse(SecretPaths.NONE)
-                        .decided());
+                        .orElse(SecretPaths.DEFAULT));
     }
 
     /** The reasons of a model's waivers, by rule. A new model has those of its newest version. */

@@ -34,9 +34,8 @@ final class SecretFinder {
     static Set<SchemaNode> leaves(SchemaNode root, SecretPaths paths) {
         var finder = new SecretFinder();
         Set<SchemaNode> secret = named(root, paths.secret());
-        boolean byDefault = paths.defaults().orElse(false);
-        if (byDefault || !secret.isEmpty()) {
-            finder.walk(root, secret, named(root, paths.open()), false, byDefault);
+        if (paths.defaults() || !secret.isEmpty()) {
+            finder.walk(root, secret, named(root, paths.open()), false, paths.defaults());
             List.copyOf(finder.found).forEach(finder::addCopies);
             finder.found.removeIf(SchemaNode::isSecretInYang);
         }

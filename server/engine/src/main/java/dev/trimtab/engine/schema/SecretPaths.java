@@ -9,22 +9,20 @@ import java.util.Set;
 /**
  * What a model's settings call secret, beside the marks in its YANG.
  *
- * @param defaults whether the known secrets of standards and vendors are marked; empty if nobody has said
+ * @param defaults whether the known secrets of standards and vendors are marked
  * @param secret schema paths, in which {@code *} is any node and {@code ...} any number of nodes
  * @param open such paths of nodes that the defaults leave alone
  */
-public record SecretPaths(Optional<Boolean> defaults, Set<String> secret, Set<String> open) {
+public record SecretPaths(boolean defaults, Set<String> secret, Set<String> open) {
 
-    public static final SecretPaths NONE = new SecretPaths(Optional.empty(), Set.of(), Set.of());
+    public static final SecretPaths NONE = new SecretPaths(false, Set.of(), Set.of());
+
+    /** Those of an added model that says nothing. */
+    public static final SecretPaths DEFAULT = new SecretPaths(true, Set.of(), Set.of());
 
     public SecretPaths {
         secret = Set.copyOf(secret);
         open = Set.copyOf(open);
-    }
-
-    /** The same with the defaults, unless somebody has declined them. */
-    public SecretPaths decided() {
-        return new SecretPaths(Optional.of(defaults.orElse(true)), secret, open);
     }
 
     /** The nodes that a path names, from {@code start}. A name without a module stands for that of any module, and {@code ..} for the parent. */

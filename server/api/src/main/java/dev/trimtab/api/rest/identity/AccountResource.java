@@ -12,6 +12,7 @@ import dev.trimtab.api.rest.http.RequestAudit;
 import dev.trimtab.contract.identity.AccessTokenDto;
 import dev.trimtab.contract.identity.AccountChangesDto;
 import dev.trimtab.contract.identity.ChosenPasswordDto;
+import dev.trimtab.contract.identity.ExpectedAccountDto;
 import dev.trimtab.contract.identity.IdentityApi;
 import dev.trimtab.contract.identity.NewPasswordDto;
 import dev.trimtab.contract.identity.NewServiceAccountDto;
@@ -67,13 +68,22 @@ public final class AccountResource {
     }
 
     public UserDto changeUser(Call<AccountChangesDto> call) {
-        people.change(call.principal(), People.Kind.USER, call.param("name"), changes(call, call.body()));
+        change(call, People.Kind.USER);
         return user(call);
     }
 
     public ServiceAccountDto changeServiceAccount(Call<AccountChangesDto> call) {
-        people.change(call.principal(), People.Kind.SERVICE, call.param("name"), changes(call, call.body()));
+        change(call, People.Kind.SERVICE);
         return serviceAccount(call);
+    }
+
+    private void change(Call<AccountChangesDto> call, People.Kind kind) {
+        AccountChangesDto body = call.body();
+        Optional<ExpectedAccountDto> seen = Optional.ofNullable(body.expected());
+        var expected = new People.Expected(
+                seen.map(ExpectedAccountDto::description),
+                seen.map(ExpectedAccountDto::groups).map(Set::copyOf));
+        people.change(call.principal(), kind, call.param("name"), changes(call, body), expected);
     }
 
     public void remove(Call<?> call, People.Kind kind) {
@@ -96,7 +106,7 @@ public final class AccountResource {
         NewUserDto body = call.body();
         checkNew(call, body.name(), body.inheritBindingsOr(false));
         People.Changes changes =
-                changes(call, new AccountChangesDto(body.description(), body.groups(), body.disabled()));
+                changes(call, new AccountChangesDto(body.description(), body.groups(), body.disabled(), null));
         People.SetPassword password =
                 people.addUser(call.principal(), body.name(), Optional.ofNullable(body.password()), changes);
         restored.forget(body.name());
@@ -110,7 +120,7 @@ public final class AccountResource {
         NewServiceAccountDto body = call.body();
         checkNew(call, body.name(), body.inheritBindingsOr(false));
         People.Changes changes =
-                changes(call, new AccountChangesDto(body.description(), body.groups(), body.disabled()));
+                changes(call, new AccountChangesDto(body.description(), body.groups(), body.disabled(), null));
         people.addServiceAccount(call.principal(), body.name(), changes);
         restored.forget(body.name());
         call.ctx().header("Location", IdentityApi.GET_SERVICE_ACCOUNT.url(body.name()));

@@ -46,7 +46,7 @@ public final class ModelOperations {
     /** The members of a model's entry that say what is secret, and what is waived. */
     public static ObjectNode members(SecretPaths secrets, Map<String, String> waivers) {
         ObjectNode members = JsonNodeFactory.instance.objectNode();
-        secrets.defaults().ifPresent(defaults -> members.put("default-secrets", defaults));
+        members.put("default-secrets", secrets.defaults());
         secrets.secret().stream()
                 .sorted()
                 .forEach(path -> members.withArrayProperty("secret-path").add(path));

@@ -40,7 +40,6 @@ import dev.trimtab.feature.alarms.site.SessionAlarms;
 import dev.trimtab.feature.alarms.site.SiteAlarms;
 import dev.trimtab.feature.alarms.source.BackendAlarms;
 import dev.trimtab.feature.alarms.source.EffectAlarms;
-import dev.trimtab.feature.alarms.source.ModelAlarms;
 import dev.trimtab.feature.alarms.source.NodeAlarms;
 import dev.trimtab.feature.alarms.source.RuleAlarms;
 import dev.trimtab.feature.alarms.source.ServerAlarms;
@@ -137,7 +136,6 @@ public final class AlarmsFeature implements Feature {
                         view -> configured().compliance().stream().anyMatch(rule -> rule.needsStateOf(view))),
                 compliance,
                 new SettingsAlarms(targets, kernel.models(), this::configured, compliance),
-                new ModelAlarms(kernel.models()),
                 new PoolAlarms(targets, network),
                 new DeviceAlarms(targets, network),
                 new SessionAlarms(targets),
