@@ -58,6 +58,13 @@ final class ClusterCommands {
                 "recover",
                 "Makes this node the only member of a new cluster, after the majority is permanently lost.\nChanges that only the lost members had are gone. Those members must never start again with their data.");
         send(recover, 0, () -> confirmation(recover));
+        Syntax showLost = verb(
+                cluster,
+                "show-lost",
+                "Prints the transactions that a node had and the cluster has lost, one line of JSON each, with their secrets.\nRun it on that node. It needs the key file, but no running server.");
+        var settings = showLost.options(new SettingsOption());
+        var lost = showLost.argument("FILE", "the file that the alarm transactions-lost names");
+        showLost.executes(() -> settings.run("cluster", "show-lost", "", "", lost.get()));
         return cluster;
     }
 

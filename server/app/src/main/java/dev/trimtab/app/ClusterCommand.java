@@ -12,6 +12,7 @@ import dev.trimtab.core.runtime.StartException;
 import dev.trimtab.store.node.ClusterSettings;
 import dev.trimtab.store.node.ClusterTls;
 import dev.trimtab.store.node.NodeAddress;
+import dev.trimtab.store.raft.LostTransactions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -45,13 +46,19 @@ final class ClusterCommand {
      * Gives the exit code.
      *
      * @param words the command, the node's address or an empty text, the seconds to wait for it, and the command's one argument. Or
-     *     {@code new-ca} and a file. Or {@code issue} or {@code issue-new-key}, the CA's file, a further trusted one or an empty text, the folder, the days, the nodes, and {@code --keys-of=FILE} for each further key file
+     *     {@code new-ca} or {@code show-lost}, and a file. Or {@code issue} or {@code issue-new-key}, the CA's file, a further trusted one or an empty text, the folder, the days, the nodes, and {@code --keys-of=FILE} for each further key file
      */
     static int run(List<String> words, Optional<Path> file, Consumer<String> warn) {
         Consumer<String> say = line -> System.out.println("trimtab: " + line);
         try {
             if (words.getFirst().equals("new-ca")) {
                 NodeFiles.createCa(Path.of(words.getLast()), say);
+                return 0;
+            }
+            if (words.getFirst().equals("show-lost")) {
+                var key = ServerConfig.read(file, System.getenv(), warn).dataKey().read();
+                LostTransactions.show(Path.of(words.getLast()), key, System.out);
+                System.out.flush();
                 return 0;
             }
             if (words.getFirst().startsWith("issue")) {

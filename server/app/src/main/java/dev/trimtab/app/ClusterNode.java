@@ -27,6 +27,7 @@ import dev.trimtab.instruments.metrics.CertificateMetrics;
 import dev.trimtab.instruments.metrics.ClusterMetrics;
 import dev.trimtab.store.node.ClusterSettings;
 import dev.trimtab.store.node.ClusterTls;
+import dev.trimtab.store.raft.LostTransactions;
 import dev.trimtab.store.raft.RaftSettings;
 import io.javalin.http.Context;
 import java.io.IOException;
@@ -74,7 +75,7 @@ final class ClusterNode {
                 parts.keep(new NodeClient(tls, cluster.electionTimeout().multipliedBy(4)));
         this.certificates = config.certificates().watch(config.credentials());
         var inventory = new NodeInventory(
-                config.plugins().folder(), config.credentials(), certificates, tls, roles::keys, Clock.systemUTC());
+new LostTransactions(config.data()),                config.plugins().folder(), config.credentials(), certificates, tls, roles::keys, Clock.systemUTC());
         parts.keep(instruments.metrics().add(new CertificateMetrics(certificates::ends))::run);
         this.view = new ClusterView(node, roles, routing, client, inventory);
         this.auditCopier = new AuditCopier(

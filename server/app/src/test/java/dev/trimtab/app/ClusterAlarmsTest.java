@@ -1,15 +1,28 @@
 package dev.trimtab.app;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.collect.Iterables;
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
+import dev.trimtab.app.start.DataKeyFile;
+import dev.trimtab.store.node.ClusterSettings;
+import dev.trimtab.store.raft.LostTransactions;
+import java.io.ByteArrayOutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The alarms of a cluster's own faults, and what a change of leader leaves of the list. */
 @Tag("integration")
@@ -64,6 +77,55 @@ class ClusterAlarmsTest {
                 assertThat(list.path("fresh").asBoolean()).isTrue();
                 assertThat(list.path("alarms")).isEmpty();
             });
+        }
+    }
+
+    @ParameterizedTest(name = "it catches up by a snapshot: {0}")
+    @ValueSource(booleans = {false, true})
+    void oldLeaderKeepsWhatAnOldDiskImageHasLost(boolean bySnapshot) throws Exception {
+        Map<String, String> settings = bySnapshot ? Map.of("cluster-snapshot-kibibytes", "64") : Map.of();
+        try (var cluster = new TestCluster(folder).create(3, settings)) {
+            cluster.lead(1);
+            cluster.addTarget(1, "shared");
+            Path image = folder.resolve("image");
+            Path data = cluster.folder(2).resolve("data");
+            cluster.stop(2);
+            try (Stream<Path> files = Files.walk(data)) {
+                for (Path file : files.toList()) {
+                    Files.copy(file, image.resolve(data.relativize(file)));
+                }
+            }
+            cluster.start(2, settings, ClusterSettings.VERSION);
+            cluster.lead(1);
+            cluster.stop(3);
+            cluster.addTarget(1, "acknowledged");
+            cluster.stop(2);
+            cluster.stop(1);
+            MoreFiles.deleteRecursively(data, RecursiveDeleteOption.ALLOW_INSECURE);
+            Files.move(image, data);
+            cluster.start(2, settings, ClusterSettings.VERSION);
+            cluster.start(3, settings, ClusterSettings.VERSION);
+            cluster.awaitAll();
+            for (int i = 0; bySnapshot && i < 300; i++) {
+                cluster.addTarget(2, "later-" + i);
+            }
+
+            cluster.start(1, settings, ClusterSettings.VERSION);
+
+            assertThat(raised(cluster, 2, "transactions-lost").path("text").asText()).contains("n1-", "show-lost");
+            assertThat(cluster.history(2)).contains("shared").doesNotContain("acknowledged");
+            Path file = Iterables.getOnlyElement(new LostTransactions(cluster.folder(1).resolve("data")).files());
+            var shown = new ByteArrayOutputStream();
+            LostTransactions.show(file, new DataKeyFile(folder.resolve("data.key")).read(), shown);
+            assertThat(shown.toString(UTF_8).lines())
+                    .singleElement()
+                    .asString()
+                    .contains("target[name=acknowledged]", "aether");
+            assertThat(Files.readString(file, ISO_8859_1)).doesNotContain("acknowledged");
+            assertThat(new LostTransactions(data).files()).isEmpty();
+
+            Files.delete(file);
+            await().atMost(TestCluster.PATIENCE).until(() -> alarm(cluster, 2, "transactions-lost").isEmpty());
         }
     }
 }

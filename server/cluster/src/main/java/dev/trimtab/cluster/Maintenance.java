@@ -46,6 +46,10 @@ final class Maintenance {
                 .ifPresent(member -> member.compact().join());
     }
 
+    void findLostTransactions() {
+        node.member().ifPresent(RaftMember::findLostTransactions);
+    }
+
     /** Joins, or finds out that it was removed. */
     void checkMembership() {
         try {

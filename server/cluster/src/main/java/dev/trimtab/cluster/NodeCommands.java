@@ -73,6 +73,7 @@ public final class NodeCommands extends Handler.Abstract {
     public List<Controller> controllers() {
         return List.of(
                 Periodic.onEveryNode("cluster-snapshots", POLL, maintenance::compact),
+                Periodic.onEveryNode("cluster-lost-transactions", POLL, maintenance::findLostTransactions),
                 Periodic.onEveryNode(
                         "cluster-failed-transfers",
                         TRANSFER_STALLED,

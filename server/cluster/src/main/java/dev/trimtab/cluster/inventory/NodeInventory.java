@@ -5,6 +5,9 @@ import dev.trimtab.cluster.status.CertificateEnd;
 import dev.trimtab.cluster.status.Inventory;
 import dev.trimtab.store.keys.NodeKeys;
 import dev.trimtab.store.node.ClusterTls;
+import dev.trimtab.store.raft.LostTransactions;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -17,6 +20,9 @@ import java.util.stream.Stream;
 
 /** Takes the {@link Inventory} of a cluster's node. Thread-safe. */
 public final class NodeInventory implements Supplier<Inventory> {
+    private static final int LOST_FILES_MAX = 20;
+
+    private final LostTransactions lost;
     private final Path plugins;
     private final Path credentials;
     private final Certificates certificates;
@@ -27,12 +33,14 @@ public final class NodeInventory implements Supplier<Inventory> {
 
     /** Adds the cluster's own to {@code certificates}. */
     public NodeInventory(
+            LostTransactions lost,
             Path plugins,
             Path credentials,
             Certificates certificates,
             ClusterTls tls,
             Supplier<Optional<NodeKeys>> keys,
             InstantSource clock) {
+        this.lost = lost;
         this.keys = keys;
         this.plugins = plugins;
         this.credentials = credentials;
@@ -64,7 +72,16 @@ public final class NodeInventory implements Supplier<Inventory> {
                 ends,
                 Runtime.getRuntime().maxMemory(),
                 warnings,
-                keys.get().orElse(null));
+                keys.get().orElse(null),
+                lostFiles());
+    }
+
+    private List<String> lostFiles() {
+        try {
+            return lost.files().stream().limit(LOST_FILES_MAX).map(Path::toString).toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private List<String> list() {

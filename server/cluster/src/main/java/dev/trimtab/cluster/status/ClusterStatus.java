@@ -45,6 +45,7 @@ public record ClusterStatus(
      *
      * @param lacks up to 20 plugins and credentials that another member has in its folders
      * @param warnings sentences on what needs attention while it still works: what it lacks, its clock, its certificates
+     * @param lostTransactions its files with transactions that the cluster has lost
      */
     public record Node(
             String name,
@@ -58,8 +59,10 @@ public record ClusterStatus(
             String problem,
             List<String> lacks,
             List<String> warnings,
-            List<CertificateEnd> certificates) {
+            List<CertificateEnd> certificates,
+            List<String> lostTransactions) {
         public Node {
+            lostTransactions = copyOf(lostTransactions);
             lacks = copyOf(lacks);
             warnings = copyOf(warnings);
             certificates = copyOf(certificates);
@@ -78,7 +81,14 @@ public record ClusterStatus(
                     why,
                     List.of(),
                     List.of(),
+                    List.of(),
                     List.of());
+        }
+
+        /** The warning for one of {@link #lostTransactions}. */
+        public static String lossWarning(String file) {
+            return "it had committed transactions that the cluster has lost; 'trimtab cluster show-lost " + file
+                    + "' shows them";
         }
     }
 

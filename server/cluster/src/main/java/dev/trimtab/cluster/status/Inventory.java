@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param heapBytes the most that its heap can hold
  * @param warnings what it knows by itself, as sentences
  * @param keys null while it catches up, and from a node of an earlier release
+ * @param lostTransactions its files with transactions that the cluster has lost; null from a node of an earlier release
  */
 public record Inventory(
         long timeMillis,
@@ -19,4 +20,5 @@ public record Inventory(
         List<CertificateEnd> certificates,
         long heapBytes,
         List<String> warnings,
-        @Nullable NodeKeys keys) {}
+        @Nullable NodeKeys keys,
+ @Nullable List<String> lostTransactions) {}

@@ -253,13 +253,28 @@ public final class RaftMember implements AutoCloseable {
         if (leader().isEmpty() || machine.isInstalling() || state.version() == 0 || applied.getTerm() < term()) {
             return false;
         }
-        long committed = division.getCommitInfos().stream()
+        return applied.getIndex() + LAG_MAX >= committedIndex()
+                && applied.getIndex()
+                        >= Math.min(lastIndexAtStart, division.getRaftLog().getNextIndex() - 1);
+    }
+
+    /** The highest that any member is known to have. */
+    private long committedIndex() {
+        return division.getCommitInfos().stream()
                 .mapToLong(CommitInfoProto::getCommitIndex)
                 .max()
                 .orElse(0);
-        return applied.getIndex() + LAG_MAX >= committed
-                && applied.getIndex()
-                        >= Math.min(lastIndexAtStart, division.getRaftLog().getNextIndex() - 1);
+    }
+
+    /** Once it is up to date, writes the transactions that it had and the cluster lacks to the {@link LostTransactions}. */
+    public void findLostTransactions() {
+        if (isUpToDate()) {
+            try {
+                snapshots().earlierHistory().compare(committedIndex() <= appliedIndex());
+            } catch (IOException e) {
+                throw new UncheckedIOException("the earlier history cannot be compared with the cluster's", e);
+            }
+        }
     }
 
     public boolean isInstallingSnapshot() {

@@ -67,6 +67,7 @@ final class RatisMachine extends BaseStateMachine {
             position = Optional.of(TermIndex.valueOf(1, ClusterReplica.SEED_INDEX));
             snapshots.take(position.get());
         }
+        snapshots.earlierHistory().keepTail();
         position.ifPresent(this::setLastAppliedTermIndex);
     }
 

@@ -47,6 +47,7 @@ final class Snapshots implements StateMachineStorage {
 
     private final DataFolder data;
     private final ClusterReplica state;
+    private final EarlierHistory earlier;
     private final Path folder;
     private final Path received;
     private volatile @Nullable SnapshotInfo latest;
@@ -54,6 +55,7 @@ final class Snapshots implements StateMachineStorage {
     Snapshots(DataFolder data, Membership membership, ClusterReplica state) {
         this.data = data;
         this.state = state;
+        this.earlier = new EarlierHistory(data, state.replica());
         this.folder = membership.folder(data).resolve("sm").toAbsolutePath();
         this.received = folder.resolveSibling("tmp");
     }
@@ -92,12 +94,18 @@ final class Snapshots implements StateMachineStorage {
             return Optional.empty();
         }
         Path newest = all.lastEntry().getValue();
-        if (Files.notExists(newest.resolve(LOCAL))) {
-            install(newest);
+        synchronized (earlier) {
+            if (Files.notExists(newest.resolve(LOCAL))) {
+                install(newest);
+            }
+            state.read(newest.resolve(STATE));
         }
-        state.read(newest.resolve(STATE));
         latest = describe(all.lastKey(), newest);
         return Optional.of(all.lastKey());
+    }
+
+    EarlierHistory earlierHistory() {
+        return earlier;
     }
 
     /** Where Ratis puts a snapshot until it is whole. */
@@ -116,7 +124,7 @@ final class Snapshots implements StateMachineStorage {
         data.keyring().adopt(keyringOf(snapshot));
         TransactionFiles transactions = state.replica().transactions();
         transactions.close();
-        DurableFiles.delete(data.transactions());
+        earlier.keepAll();
         try (var received = TransactionFiles.open(snapshot.resolve(DataFolder.TRANSACTIONS), data.keyring(), 0)) {
             received.linkInto(data.transactions(), Long.MAX_VALUE);
         }

@@ -161,6 +161,22 @@ final class TransactionFiles implements AutoCloseable {
         saved.put(at, last);
     }
 
+    /** The files that the next transaction will cut or delete, because they go beyond the last one. */
+    List<Path> filesAfterLast() throws IOException {
+        List<Path> files = new ArrayList<>();
+        var newest = segments.floorEntry(last);
+        if (newest != null && newest.getValue().endOf(last) < Files.size(newest.getValue().file())) {
+            files.add(newest.getValue().file());
+        }
+        segments.tailMap(last, false).values().forEach(later -> files.add(later.file()));
+        return files;
+    }
+
+    /** The oldest first. */
+    List<TransactionSegment> segments() {
+        return List.copyOf(segments.values());
+    }
+
     /** Index of the oldest transaction in the files; 1 when there is none. */
     long firstIndex() {
         var oldest = segments.firstEntry();

@@ -191,6 +191,20 @@ final class TransactionSegment {
         return read(blockOf(index, index).index(), index, Long.MAX_VALUE);
     }
 
+    /** All of its transactions before the first that a crash has torn. */
+    List<CommittedTransaction> readWhatIsWhole() throws IOException {
+        List<CommittedTransaction> found = new ArrayList<>();
+        try (var in = open(0)) {
+            while (true) {
+                try {
+                    found.add(logged(readChecked(in, first + found.size())).transaction());
+                } catch (IOException _) {
+                    return found;
+                }
+            }
+        }
+    }
+
     /** Where in the file the transaction {@code index} ends. */
     long endOf(long index) throws IOException {
         return index < first ? 0 : new TransactionSegment(first, file, key).scan(index);

@@ -581,6 +581,7 @@ class AlarmsApiTest {
                 "it catches up",
                 List.of(),
                 List.of("its clock differs"),
+                List.of(),
                 List.of());
         var status = new ClusterStatus("c", "n1", 1, 2, 0, List.of(node), List.of());
 

@@ -21,6 +21,8 @@ public record NodeAlarms(Supplier<ClusterStatus> cluster, InstantSource clock) i
     private static final AlarmType LOST = new AlarmType("node-lost", "Start the node again, or replace it.");
     private static final AlarmType WARNING = new AlarmType("node-warning", "Look at the node's status and its log.");
     private static final AlarmType CERTIFICATE = new AlarmType("certificate-expiring", "Renew the certificate.");
+    private static final AlarmType TRANSACTIONS = new AlarmType(
+            "transactions-lost", "Read the file on that node, make its changes again, and then delete it.");
     private static final String PAGE = "/nodes";
     /** A node that starts has to catch up first. */
     private static final Duration NOT_READY = Duration.ofMinutes(1);
@@ -34,7 +36,7 @@ public record NodeAlarms(Supplier<ClusterStatus> cluster, InstantSource clock) i
 
     @Override
     public List<AlarmType> types() {
-        return List.of(LOST, WARNING, CERTIFICATE);
+        return List.of(LOST, WARNING, CERTIFICATE, TRANSACTIONS);
     }
 
     @Override
@@ -72,6 +74,17 @@ public record NodeAlarms(Supplier<ClusterStatus> cluster, InstantSource clock) i
             for (CertificateEnd end : node.certificates()) {
                 end.warning(now).ifPresent(warnings::remove);
                 certificate(node.name() + " ", end, now, findings);
+            }
+            List<String> losses = node.lostTransactions().stream()
+                    .map(ClusterStatus.Node::lossWarning)
+                    .toList();
+            warnings.removeAll(losses);
+            if (!losses.isEmpty()) {
+                findings.raise(new Finding(
+                                TRANSACTIONS.at(Resource.SERVER, node.name() + " transactions"),
+                                Severity.CRITICAL,
+                                subject + ": " + String.join("; ", losses))
+                        .mendedAt(PAGE));
             }
             if (!warnings.isEmpty()) {
                 findings.raise(new Finding(
