@@ -110,7 +110,11 @@ public final class ServerOptions extends Arguments {
         return new TlsFiles(
                 authorities.get().or(() -> file("TRIMTAB_CA_FILE")).orElse(known.authorities()),
                 certificate.get().or(() -> file("TRIMTAB_CERT_FILE")).orElse(known.certificate()),
-                key.get().or(certificate).or(() -> file("TRIMTAB_KEY_FILE")).or(() -> file("TRIMTAB_CERT_FILE")).orElse(known.key()));
+                key.get()
+                        .or(certificate)
+                        .or(() -> file("TRIMTAB_KEY_FILE"))
+                        .or(() -> file("TRIMTAB_CERT_FILE"))
+                        .orElse(known.key()));
     }
 
     private URI address(Optional<Session> last) {

@@ -56,7 +56,8 @@ final class ClusterCommand {
                 return 0;
             }
             if (words.getFirst().equals("show-lost")) {
-                var key = ServerConfig.read(file, System.getenv(), warn).dataKey().read();
+                var key =
+                        ServerConfig.read(file, System.getenv(), warn).dataKey().read();
                 LostTransactions.show(Path.of(words.getLast()), key, System.out);
                 System.out.flush();
                 return 0;

@@ -75,7 +75,13 @@ final class ClusterNode {
                 parts.keep(new NodeClient(tls, cluster.electionTimeout().multipliedBy(4)));
         this.certificates = config.certificates().watch(config.credentials());
         var inventory = new NodeInventory(
-new LostTransactions(config.data()),                config.plugins().folder(), config.credentials(), certificates, tls, roles::keys, Clock.systemUTC());
+                new LostTransactions(config.data()),
+                config.plugins().folder(),
+                config.credentials(),
+                certificates,
+                tls,
+                roles::keys,
+                Clock.systemUTC());
         parts.keep(instruments.metrics().add(new CertificateMetrics(certificates::ends))::run);
         this.view = new ClusterView(node, roles, routing, client, inventory);
         this.auditCopier = new AuditCopier(

@@ -112,9 +112,11 @@ class ClusterAlarmsTest {
 
             cluster.start(1, settings, ClusterSettings.VERSION);
 
-            assertThat(raised(cluster, 2, "transactions-lost").path("text").asText()).contains("n1-", "show-lost");
+            assertThat(raised(cluster, 2, "transactions-lost").path("text").asText())
+                    .contains("n1-", "show-lost");
             assertThat(cluster.history(2)).contains("shared").doesNotContain("acknowledged");
-            Path file = Iterables.getOnlyElement(new LostTransactions(cluster.folder(1).resolve("data")).files());
+            Path file = Iterables.getOnlyElement(
+                    new LostTransactions(cluster.folder(1).resolve("data")).files());
             var shown = new ByteArrayOutputStream();
             LostTransactions.show(file, new DataKeyFile(folder.resolve("data.key")).read(), shown);
             assertThat(shown.toString(UTF_8).lines())
@@ -125,7 +127,8 @@ class ClusterAlarmsTest {
             assertThat(new LostTransactions(data).files()).isEmpty();
 
             Files.delete(file);
-            await().atMost(TestCluster.PATIENCE).until(() -> alarm(cluster, 2, "transactions-lost").isEmpty());
+            await().atMost(TestCluster.PATIENCE)
+                    .until(() -> alarm(cluster, 2, "transactions-lost").isEmpty());
         }
     }
 }

@@ -161,7 +161,10 @@ class StoredCredentialsTest {
         String used = LAB.replace("lab", "used");
         String target = "/system/targets/target[name=user]";
         ok("PUT", used, "{'files': {'token': 'swordfish-3'}}");
-        ok("PUT", SYSTEM + "/data?path=" + target, "{'model': 'aether', 'version': '2.1.0', 'adapter-access': {'credentials': ['used']}}");
+        ok(
+                "PUT",
+                SYSTEM + "/data?path=" + target,
+                "{'model': 'aether', 'version': '2.1.0', 'adapter-access': {'credentials': ['used']}}");
         String proxy = "/system/proxies/proxy[name=user]";
         ok("PUT", SYSTEM + "/data?path=" + proxy, "{'url': 'http://127.0.0.1:1', 'credentials': 'used'}");
 

@@ -46,7 +46,11 @@ final class CredentialUsers {
                 case MapNode list ->
                     list.body().forEach(entry -> {
                         Map<String, String> keys = new LinkedHashMap<>();
-                        entry.name().entrySet().forEach(key -> keys.put(key.getKey().getLocalName(), key.getValue().toString()));
+                        entry.name()
+                                .entrySet()
+                                .forEach(key -> keys.put(
+                                        key.getKey().getLocalName(),
+                                        key.getValue().toString()));
                         Path place = at.child(new PathElement(name, keys));
                         keys.values().forEach(key -> note(name, key, place));
                         walk(entry, place);

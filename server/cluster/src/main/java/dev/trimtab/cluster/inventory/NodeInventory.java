@@ -78,7 +78,10 @@ public final class NodeInventory implements Supplier<Inventory> {
 
     private List<String> lostFiles() {
         try {
-            return lost.files().stream().limit(LOST_FILES_MAX).map(Path::toString).toList();
+            return lost.files().stream()
+                    .limit(LOST_FILES_MAX)
+                    .map(Path::toString)
+                    .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

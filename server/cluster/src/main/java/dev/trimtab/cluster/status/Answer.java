@@ -31,9 +31,10 @@ public record Answer(NodeStatus node, long askedMillis, long answeredMillis) {
     public ClusterStatus.Node among(List<Answer> all) {
         List<String> lacks = lacks(all);
         Inventory own = node.inventory();
-        List<String> lost = Optional.ofNullable(own).map(Inventory::lostTransactions).orElse(List.of());
+        List<String> lost =
+                Optional.ofNullable(own).map(Inventory::lostTransactions).orElse(List.of());
         List<String> warnings = Stream.of(
- lost.stream().map(ClusterStatus.Node::lossWarning),
+                        lost.stream().map(ClusterStatus.Node::lossWarning),
                         lacks.isEmpty() ? Stream.<String>empty() : Stream.of("it lacks " + String.join(", ", lacks)),
                         clock(all).stream(),
                         own == null ? Stream.<String>empty() : own.warnings().stream())
@@ -52,7 +53,7 @@ public record Answer(NodeStatus node, long askedMillis, long answeredMillis) {
                 lacks,
                 warnings,
                 own == null ? List.of() : own.certificates(),
- lost);
+                lost);
     }
 
     private Optional<List<String>> files() {

@@ -21,4 +21,4 @@ public record Inventory(
         long heapBytes,
         List<String> warnings,
         @Nullable NodeKeys keys,
- @Nullable List<String> lostTransactions) {}
+        @Nullable List<String> lostTransactions) {}

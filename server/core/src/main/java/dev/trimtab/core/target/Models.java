@@ -178,9 +178,7 @@ public final class Models {
     public SecretPaths secrets(ModelId id) {
         return settings(id)
                 .map(ModelSettings::secrets)
-                .orElseGet(() -> newestVersion(id)
-                        .map(ModelSettings::secrets)
-                        .orElse(SecretPaths.DEFAULT));
+                .orElseGet(() -> newestVersion(id).map(ModelSettings::secrets).orElse(SecretPaths.DEFAULT));
     }
 
     /** The reasons of a model's waivers, by rule. A new model has those of its newest version. */

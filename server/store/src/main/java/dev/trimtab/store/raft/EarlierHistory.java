@@ -68,7 +68,8 @@ final class EarlierHistory {
         String name = files.getFirst().getFileName() + " " + last.getFileName() + " " + Files.size(last) + " "
                 + Files.getLastModifiedTime(last);
         return Files.createDirectories(folder)
-                .resolve(UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)).toString());
+                .resolve(UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8))
+                        .toString());
     }
 
     /** Moves the whole history away, because a snapshot replaces it. */
@@ -124,7 +125,8 @@ final class EarlierHistory {
         }
         return own.index() < replica.transactions().firstIndex()
                         || replica.transactions().read(own.index(), 1, last).stream()
-                                .anyMatch(theirs -> theirs.index() == own.index() && theirs.id().equals(own.id()))
+                                .anyMatch(theirs -> theirs.index() == own.index()
+                                        && theirs.id().equals(own.id()))
                 ? Fate.KEPT
                 : Fate.REPLACED;
     }

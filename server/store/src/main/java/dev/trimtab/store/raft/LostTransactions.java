@@ -57,8 +57,8 @@ public record LostTransactions(Path data) {
                 }
             }
         }
-        Path file = folder().resolve(lost.getFirst().index() + "-" + lost.getLast().index() + "-"
-                + lost.getLast().id() + ENDING);
+        Path file = folder().resolve(lost.getFirst().index() + "-"
+                + lost.getLast().index() + "-" + lost.getLast().id() + ENDING);
         DurableFiles.rename(part, file);
         return file;
     }

@@ -165,7 +165,8 @@ final class TransactionFiles implements AutoCloseable {
     List<Path> filesAfterLast() throws IOException {
         List<Path> files = new ArrayList<>();
         var newest = segments.floorEntry(last);
-        if (newest != null && newest.getValue().endOf(last) < Files.size(newest.getValue().file())) {
+        if (newest != null
+                && newest.getValue().endOf(last) < Files.size(newest.getValue().file())) {
             files.add(newest.getValue().file());
         }
         segments.tailMap(last, false).values().forEach(later -> files.add(later.file()));
@@ -538,7 +539,8 @@ final class TransactionFiles implements AutoCloseable {
     private final class Backwards {
         private List<LoggedTransaction> block = List.of();
 
-        @Nullable LoggedTransaction get(long index) {
+        @Nullable
+        LoggedTransaction get(long index) {
             if (index < firstIndex()) {
                 return null;
             }

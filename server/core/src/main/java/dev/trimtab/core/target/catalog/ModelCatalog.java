@@ -91,7 +91,9 @@ public final class ModelCatalog {
 
     private static SecretPaths secrets(Map<Path, List<String>> leaves) {
         return new SecretPaths(
-                leaf(leaves, Path.parse("/default-secrets")).map(Boolean::parseBoolean).orElse(true),
+                leaf(leaves, Path.parse("/default-secrets"))
+                        .map(Boolean::parseBoolean)
+                        .orElse(true),
                 Set.copyOf(leaves.getOrDefault(Path.parse("/secret-path"), List.of())),
                 Set.copyOf(leaves.getOrDefault(Path.parse("/public-path"), List.of())));
     }
