@@ -45,7 +45,6 @@ record Checklist(ServerParts parts) {
         parts.advice().get().forEach(one -> found.add(one.check(), WARNING, one.text(), one.remedy()));
         found.ask(parts.alarms().keyFiles(), "key-file", "The key file opens the data.");
         keyCopy(found);
-        found.ask(parts.alarms().models().get(), "secrets", "No model has known passwords without a mark.");
         found.ask(
                 parts.alarms().server().get(),
                 "server",

@@ -33,9 +33,5 @@ public record ServerParts(
         Alarms alarms) {
 
     /** These sources of alarms are not those of the alarm list, so a check changes no state of that list. */
-    public record Alarms(
-            AlarmSource keyFiles,
-            Supplier<AlarmSource> models,
-            Supplier<AlarmSource> server,
-            Supplier<AlarmSource> nodes) {}
+    public record Alarms(AlarmSource keyFiles, Supplier<AlarmSource> server, Supplier<AlarmSource> nodes) {}
 }
