@@ -87,7 +87,7 @@ public final class LocalCommands {
         restore.executes(() -> {
             Stream<String> options = way.get().equals("--no-hold")
                     ? Stream.of("--no-hold")
-                    : admitted.get().stream().map(name -> "--admit=" + name);
+                    : admitted.get().stream().flatMap(name -> Stream.of("--admit", name));
             return settings.run(Stream.of(Stream.of("restore"), options, Stream.of(backup.get()))
                     .flatMap(words -> words)
                     .toArray(String[]::new));

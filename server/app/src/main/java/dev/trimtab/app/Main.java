@@ -9,6 +9,7 @@ import dev.trimtab.store.version.Versions;
 import java.io.Console;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -18,9 +19,8 @@ import java.util.function.Supplier;
 public final class Main {
     private static final int FAILED = 1;
     private static final int USAGE = 2;
-    private static final String ADMIT = "--admit=";
     private static final String ARGUMENTS =
-            "[restore [--no-hold | --admit=NAME...] FILE | reset-password [USER] | --version] [--config FILE]";
+            "[restore [--hold | --no-hold] [--admit NAME]... FILE | reset-password [USER] | --version] [--config FILE]";
 
     private Main() {}
 
@@ -48,17 +48,8 @@ public final class Main {
             if (ClusterCommand.run(List.of("bundle", "", "0", words.getLast()), file, warn) != 0) {
                 System.exit(FAILED);
             }
-        } else if (command.equals("restore")
-                && words.size() == 3
-                && words.get(1).equals("--no-hold")) {
-            System.exit(Restore.run(Path.of(words.getLast()), false, List.of(), config));
-        } else if (command.equals("restore")
-                && words.size() >= 2
-                && words.subList(1, words.size() - 1).stream().allMatch(word -> word.startsWith(ADMIT))) {
-            List<String> admitted = words.subList(1, words.size() - 1).stream()
-                    .map(word -> word.substring(ADMIT.length()))
-                    .toList();
-            System.exit(Restore.run(Path.of(words.getLast()), true, admitted, config));
+        } else if (command.equals("restore")) {
+            restore(words.subList(1, words.size()), config);
         } else if (command.equals("new-key-file") && words.size() >= 2) {
             newKeyFile(
                     Path.of(words.get(1)), words.stream().skip(2).map(Path::of).toList(), config);
@@ -69,6 +60,20 @@ public final class Main {
         } else {
             end(USAGE, "the server takes " + ARGUMENTS + ", not: " + String.join(" ", arguments));
         }
+    }
+
+    private static void restore(List<String> words, Supplier<ServerConfig> config) {
+        List<String> rest = new ArrayList<>(words);
+        List<String> admitted = new ArrayList<>();
+        for (int at = rest.indexOf("--admit"); at >= 0 && at + 1 < rest.size(); at = rest.indexOf("--admit")) {
+            admitted.add(rest.remove(at + 1));
+            rest.remove(at);
+        }
+        boolean holds = rest.remove("--hold") || !rest.remove("--no-hold");
+        if (rest.size() != 1 || rest.getFirst().startsWith("--")) {
+            end(USAGE, "the server takes " + ARGUMENTS + ", not: restore " + String.join(" ", words));
+        }
+        System.exit(Restore.run(Path.of(rest.getFirst()), holds, admitted, config));
     }
 
     private static void newKeyFile(Path file, List<Path> others, Supplier<ServerConfig> config) {
