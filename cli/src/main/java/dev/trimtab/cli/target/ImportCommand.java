@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.cli.client.Call;
 import dev.trimtab.cli.common.ApprovalOption;
 import dev.trimtab.cli.common.ChangeOutput;
+import dev.trimtab.cli.common.ConsentOption;
 import dev.trimtab.cli.common.ExitCode;
 import dev.trimtab.cli.common.OutputOptions;
 import dev.trimtab.cli.common.SelectorOption;
@@ -71,6 +72,8 @@ public final class ImportCommand implements Callable<Integer> {
 
     private final ApprovalOption approval = new ApprovalOption();
 
+    private final ConsentOption consent = new ConsentOption();
+
     @Option(names = "--wait", description = "waits until the backends have the import, however long that takes")
     private boolean waits;
 
@@ -99,7 +102,8 @@ public final class ImportCommand implements Callable<Integer> {
                         .query("paths", chosenPaths())
                         .filter("backend", backend)
                         .filter("dry-run", dryRun ? "true" : "");
-                return new SelectedBackends(terminal, output, waves).run(api, selector.addTo(approval.addTo(call)));
+                return new SelectedBackends(terminal, output, waves)
+                        .run(api, selector.addTo(approval.addTo(consent.addTo(call))));
             }
             var progress = new ImportProgress(
                     api, Call.of(TargetsApi.GET_IMPORT_PROGRESS, target).filter("backend", backend), terminal.err());
@@ -160,7 +164,8 @@ public final class ImportCommand implements Callable<Integer> {
                 .query("paths", chosenPaths())
                 .filter("backend", backend)
                 .longerBy(UNLIMITED);
-        JsonNode answer = progress.during(() -> approval.addTo(call).json(api));
+        JsonNode answer =
+                progress.during(() -> approval.addTo(consent.addTo(call)).json(api));
         var change = ApiChangeDto.of(answer);
         output.print(
                 answer,

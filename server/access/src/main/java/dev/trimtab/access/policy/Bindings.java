@@ -15,6 +15,7 @@ import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.engine.schema.Match;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.PathElement;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
 import java.util.ArrayList;
@@ -24,10 +25,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.opendaylight.yangtools.yang.data.api.schema.LeafSetNode;
 
-/** Takes an account that is removed out of the role bindings, so that the next account with its name does not get its roles. */
+/** Takes an account that is removed out of the role bindings and the standing consents, so that the next account with its name gets neither. */
 public record Bindings(TransactionService transactions, ReadService reads) {
+    private static final Path CONSENTS = Path.parse("/system/consents");
     static final Path USERS = Path.parse("/system/bindings/binding[name=*]/user");
 
     /**
@@ -42,8 +45,17 @@ public record Bindings(TransactionService transactions, ReadService reads) {
         groups.add("administrator");
         var administrator = new Principal(by.subject(), groups, by.method(), by.origin()).as(Source.STOP);
         VisibleTarget system = reads.read(administrator, Action.READ, TargetId.SYSTEM);
-        List<Operation> operations = system.find(USERS, Content.CONFIG, false).stream()
-                .flatMap(users -> without(account, users).stream())
+        List<Operation> operations = Stream.concat(
+                        system.find(USERS, Content.CONFIG, false).stream()
+                                .flatMap(users -> without(account, users).stream()),
+                        system
+                                .find(
+                                        CONSENTS.child(new PathElement("consent", Map.of("user", account))),
+                                        Content.CONFIG,
+                                        false)
+                                .stream()
+                                .map(consent -> new Operation.Delete(
+                                        TargetId.SYSTEM, consent.instance().path())))
                 .toList();
         try {
             transactions.commit(new Command(

@@ -31,6 +31,7 @@ final class MissingFeatures implements AdmissionCheck {
             "credentials",
             "roles",
             "bindings",
+            "consents",
             "passwords",
             "hints",
             "workflows",
