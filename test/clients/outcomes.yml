@@ -56,7 +56,7 @@
         target: acme-camera-network
         wait: 300
         operations: [{path: "/camera-network[name=yard]", value: {site: berlin, upf: upf-yard, camera: [gate]}}]
-        allow_effects: [interrupt, unknown]
+        allow_effects: [interrupt, take-over, unknown]
     - name: A destructive effect must be allowed
       trimtab.control.config:
         target: acme-camera-network

@@ -114,6 +114,7 @@ value:
                 call: trimtab.set
                 with:
                   comment: '${ "A \($context.kind) for the slice \($context.slice) of \($context.request.target)" }'
+                  allow-effects: [take-over] # the namespace is named after the slice, so nobody else's release is in it
                   operations:
                     - target: '${ $settings.lifecycle }'
                       create: '${ $context.deployment }'
@@ -238,5 +239,6 @@ value:
                 call: trimtab.set
                 with:
                   comment: '${ "The slice \($context.slice) of \($context.request.target) needs no \($context.kind)" }'
+                  allow-effects: [uninstall]
                   operations:
                     - {target: '${ $settings.lifecycle }', delete: '${ "/" + entry("deployment"; {name: $context.name}) }'}

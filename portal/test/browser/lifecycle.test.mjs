@@ -36,7 +36,7 @@ it('adds a target with an adapter, and shows what its clusters run', async () =>
   await page.getByRole('button', { name: 'Add to changes' }).click();
   await page.getByRole('button', { name: /^Commit/ }).click();
   await page.waitForURL(url => !url.pathname.endsWith('/changes'));
-  await portal.request('PUT', DATA, configuration, 'application/yang-data+json');
+  await portal.request('PUT', `${DATA}?allow-effects=take-over`, configuration, 'application/yang-data+json');
 
   await page.goto(`${portal.url}/portal/targets/edge`);
   await page.getByRole('link', { name: 'Versions and health' }).click();

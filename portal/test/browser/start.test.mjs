@@ -72,7 +72,8 @@ async function gatewayTo(address) {
 async function add(test, target, configuration) {
   await portal.request('POST', '/api/v1/targets', target);
   test.after(() => portal.request('DELETE', `/api/v1/targets/${target.name}`));
-  if (configuration) await portal.request('PUT', `/api/v1/targets/${target.name}/data`, configuration, 'application/yang-data+json');
+  if (configuration)
+    await portal.request('PUT', `/api/v1/targets/${target.name}/data?allow-effects=take-over`, configuration, 'application/yang-data+json');
 }
 
 describe('the first page', () => {

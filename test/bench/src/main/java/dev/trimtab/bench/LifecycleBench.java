@@ -100,7 +100,7 @@ final class LifecycleBench {
             long empty = server.heapBytes();
             rest.send(
                     "PUT",
-                    "/api/v1/targets/edge/data?path=/",
+                    "/api/v1/targets/edge/data?path=/&allow-effects=take-over",
                     clusters.configuration(bundles).toString());
             clusters.names().forEach(cluster -> awaitReady(rest, cluster, bundles.getLast(), "1.0.0"));
             await(() -> rest.send("GET", TARGET + "/state/sync", "").contains("in-sync"));

@@ -35,6 +35,8 @@ class DestructiveCommandTest {
                     "set",
                     "-t",
                     "edge",
+                    "--allow-effects",
+                    "take-over",
                     "/",
                     clusters.configuration(List.of("hello")).toString());
             Program first = trimtab.with("delete", "-t", "edge", "/cluster[name=edge-01]");

@@ -19,6 +19,8 @@ public record DestructiveEffect(String system, Kind kind, Path path, String text
         /** Something else takes an object's place, and what the object had is lost. */
         REPLACE,
         /** A service that the change is not about stops for a while. */
-        INTERRUPT
+        INTERRUPT,
+        /** Something that somebody else may have installed comes under the adapter's control. */
+        TAKE_OVER
     }
 }

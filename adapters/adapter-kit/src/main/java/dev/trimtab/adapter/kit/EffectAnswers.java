@@ -110,6 +110,6 @@ final class EffectAnswers {
     }
 
     private static String word(DestructiveEffect effect) {
-        return effect.kind().name().toLowerCase(Locale.ROOT);
+        return effect.kind().name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

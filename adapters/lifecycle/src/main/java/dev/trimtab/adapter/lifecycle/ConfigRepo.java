@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +47,10 @@ final class ConfigRepo {
     private final Deque<Commit> waiting = new ArrayDeque<>();
     private final Map<String, List<ReleaseSpec>> pushed = new HashMap<>();
     private final Map<String, Set<String>> others = new HashMap<>();
+
+    /** The new releases that have got no file because they may be somebody else's, by cluster and id. */
+    private final Map<String, Map<String, BackendException>> withheld = new ConcurrentHashMap<>();
+
     private final String place;
     private Destination.Repo repo;
     private @Nullable BackendException failure;
@@ -114,10 +119,33 @@ final class ConfigRepo {
                 failure == null ? BackendUnavailableException.unfinished("the commit is not pushed yet") : failure);
     }
 
+    /** Asks the cluster again about its withheld releases, and commits those that are free. Answers why the others have no file. */
+    Map<String, BackendException> withheld(String cluster) {
+        Map<String, BackendException> earlier = withheld.getOrDefault(cluster, Map.of());
+        if (earlier.isEmpty()) {
+            return earlier;
+        }
+        Map<String, BackendException> now =
+                new StrangersReleases(shared).among(cluster, shared.ledger().at(cluster, place), earlier.keySet());
+        synchronized (this) {
+            List<ReleaseSpec> releases = pushed.get(cluster);
+            boolean isQueued =
+                    waiting.stream().anyMatch(commit -> commit.clusters().containsKey(cluster));
+            if (releases != null
+                    && !isQueued
+                    && withheld.replace(cluster, earlier, now)
+                    && now.size() < earlier.size()) {
+                submit(new TreeMap<>(Map.of(cluster, releases)), Optional.empty());
+            }
+        }
+        return now;
+    }
+
     /** Answers whether that was the last cluster. The repository's loop then ends. */
     synchronized boolean leave(String cluster) {
         pushed.remove(cluster);
         others.remove(cluster);
+        withheld.remove(cluster);
         waiting.forEach(commit -> commit.clusters().remove(cluster));
         isRetired = pushed.isEmpty()
                 && waiting.stream().allMatch(commit -> commit.clusters().isEmpty());
@@ -231,7 +259,7 @@ final class ConfigRepo {
     private Set<String> write(GitClient git, Batch batch, String cluster, List<ReleaseSpec> releases, Set<String> files)
             throws BackendException, UntranslatableException {
         ReleaseLedger.At ledger = shared.ledger().at(cluster, place);
-        ledger.claim(releases.stream().map(ReleaseSpec::id).toList(), files::contains);
+        ledger.claim(claimable(cluster, ledger, releases, files), files::contains);
         var objects = new FluxObjects(shared.owner(cluster), shared.drift().repairs());
         Set<String> rest = new TreeSet<>(files);
         for (ReleaseSpec release : releases) {
@@ -261,6 +289,24 @@ final class ConfigRepo {
             batch.put(git.file(folder(cluster) + "README.md", Planner.path("cluster", cluster), PLACEHOLDER), false);
         }
         return rest;
+    }
+
+    /** A cluster that was asked in vain is not asked again here, where it would hold up the commits of all others. */
+    private List<String> claimable(
+            String cluster, ReleaseLedger.At ledger, List<ReleaseSpec> releases, Set<String> files) {
+        List<String> ids = releases.stream().map(ReleaseSpec::id).toList();
+        List<String> fresh = ids.stream()
+                .filter(id -> !files.contains(id) && !ledger.owns(id))
+                .toList();
+        Map<String, BackendException> reasons = new HashMap<>(withheld.getOrDefault(cluster, Map.of()));
+        reasons.keySet().retainAll(fresh);
+        reasons.putAll(new StrangersReleases(shared)
+                .among(
+                        cluster,
+                        ledger,
+                        fresh.stream().filter(id -> !reasons.containsKey(id)).toList()));
+        withheld.put(cluster, reasons);
+        return ids.stream().filter(id -> !reasons.containsKey(id)).toList();
     }
 
     private String path(String cluster, String id) {

@@ -86,6 +86,11 @@ record Destination(
         return apiServer != null || credentials != null;
     }
 
+    /** Whether the adapter can see the Helm releases of the cluster. A Fleet manager does not show them. */
+    boolean showsReleases() {
+        return place().equals(HELM) || (fleet == null && hasApiServer());
+    }
+
     /** Whether a HelmOp takes the place of a GitRepo, or the reverse. Fleet uninstalls the release of the one that goes. */
     boolean reinstalls(ReleaseSpec was, ReleaseSpec now) {
         return fleet != null && was.chart().isGit() != now.chart().isGit();

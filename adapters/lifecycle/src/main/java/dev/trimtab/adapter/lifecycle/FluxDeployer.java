@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -49,13 +50,20 @@ final class FluxDeployer implements Deployer {
         Set<String> gone = unpushed.isEmpty() ? Sets.union(due, suspended) : Set.of();
         listLeftBehind(ledger);
         Map<ReleaseSpec, ReleaseStatus> statuses = new HashMap<>();
+        Map<String, BackendException> withheld = repo.withheld(owner.cluster());
+        releases.stream()
+                .filter(release -> withheld.containsKey(release.id()))
+                .forEach(release -> statuses.put(
+                        release, ReleaseStatus.after(Objects.requireNonNull(withheld.get(release.id())), "")));
         BackendException problem = unpushed.orElse(null);
         if (destination.hasApiServer()) {
             try {
                 read(
                         destination.client(session),
                         ledger,
-                        releases,
+                        releases.stream()
+                                .filter(release -> !withheld.containsKey(release.id()))
+                                .toList(),
                         statuses,
                         unpushed.isEmpty() ? Sets.union(gone, ids(releases)) : Set.of());
             } catch (BackendException e) {

@@ -64,6 +64,12 @@ final class PlanDifference {
         if (plan == null || plan.destination().place().equals(Destination.HELM)) {
             return "";
         }
+        if (plan.destination().showsReleases()
+                && plan.deploymentOf(release.id())
+                        .filter(by -> by.adopts(release.id()))
+                        .isEmpty()) {
+            return ". It is refused if somebody else has installed a release of that name";
+        }
         return ". If the cluster has a release of that name, " + (isFleet(plan) ? "Fleet" : "Flux")
                 + " takes it over, and an undo does not bring back what runs now"
                 + (isFleet(plan) && release.values().all().isEmpty()

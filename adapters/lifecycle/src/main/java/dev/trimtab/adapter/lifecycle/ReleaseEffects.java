@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Names the releases that a change uninstalls, as {@link LedgerUpdate} will decide it, or gives another chart. For one change and one thread. */
+/** Names the releases that a change uninstalls, as {@link LedgerUpdate} will decide it, gives another chart, or may take over. For one change and one thread. */
 final class ReleaseEffects {
     static final String IF_RENAMED =
             "If the name in its Chart.yaml changes, Flux first uninstalls the release with the volume claims of its chart";
@@ -70,6 +70,12 @@ final class ReleaseEffects {
                 compare(name, before.plan(entry), next == null ? null : after.plan(next));
             }
         });
+        clustersAfter.forEach((name, entry) -> {
+            JsonNode was = clustersBefore.get(name);
+            if (!isSameCatalog || !entry.equals(was)) {
+                takeOver(name, was, after.plan(entry));
+            }
+        });
         shared.ledger().removals().forEach(removal -> unblock(removal.getKey(), removal.getValue()));
     }
 
@@ -93,6 +99,25 @@ final class ReleaseEffects {
                             cluster,
                             release.id(),
                             (next.isPresent() ? ", and installs it anew" : "") + hold(heldUntil));
+                }
+            }
+        }
+    }
+
+    /** Where the adapter sees the releases, it refuses that of a stranger. The list {@code adopt} is consent enough. */
+    private void takeOver(String cluster, @Nullable JsonNode entryBefore, ClusterPlan now) {
+        if (now.destination().showsReleases()) {
+            return;
+        }
+        Optional<ClusterPlan> was = Optional.ofNullable(entryBefore)
+                .map(before::plan)
+                .filter(plan -> plan.destination().isSamePlace(now.destination()));
+        for (ClusterPlan.Deployment deployment : now.deployments()) {
+            for (ReleaseSpec release : deployment.releases()) {
+                if (was.flatMap(plan -> plan.release(release.id())).isEmpty() && !deployment.adopts(release.id())) {
+                    String text = "takes over the release " + ReleaseSpec.title(release.id())
+                            + " if somebody else has installed one of that name. Trimtab cannot read this cluster";
+                    found.add(new Effect(cluster, release.id(), Kind.TAKE_OVER, text));
                 }
             }
         }

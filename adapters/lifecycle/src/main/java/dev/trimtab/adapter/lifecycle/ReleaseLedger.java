@@ -213,6 +213,13 @@ final class ReleaseLedger {
                     .toList();
         }
 
+        /** How the newest configuration reaches the cluster; empty if that is not through this place. */
+        Optional<Destination> destination() {
+            return Optional.ofNullable(plans.get(cluster))
+                    .map(ClusterPlan::destination)
+                    .filter(destination -> destination.place().equals(place));
+        }
+
         /** The deployment that has a release here in the newest configuration. */
         Optional<ClusterPlan.Deployment> wanted(String id) {
             return Optional.ofNullable(plans.get(cluster))

@@ -3,16 +3,22 @@ package dev.trimtab.adapter.lifecycle;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.fake.FakeContext;
 import dev.trimtab.adapter.kubernetes.KubeKind;
 import dev.trimtab.fixtures.git.LocalRepository;
 import dev.trimtab.fixtures.kubernetes.ExampleDeployment;
 import dev.trimtab.fixtures.kubernetes.FluxStandIn;
 import dev.trimtab.fixtures.kubernetes.SimulatedApiServer;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Base64;
+import java.util.Map;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -117,6 +123,39 @@ final class GitDeploymentTest {
         flux.mend(FluxStandIn.IN_CHART_YAML);
         flux.sync();
         adapter.expectOn("harbour", "health=ready", "running-version=" + FluxStandIn.IN_CHART_YAML);
+    }
+
+    @Test
+    void releaseOfAStrangerGetsNoFileUntilItIsAdopted() throws IOException {
+        var gzip = new ByteArrayOutputStream();
+        try (var out = new GZIPOutputStream(gzip)) {
+            out.write("""
+                    {"chart": {"metadata": {"name": "theirs", "version": "7.0.0"}}, "config": {},
+                     "info": {"status": "deployed"}}""".getBytes(StandardCharsets.UTF_8));
+        }
+        ObjectNode secret = KubeKind.SECRET.object(
+                "taken",
+                "sh.helm.release.v1.web.v1",
+                Map.of("owner", "helm", "name", "web", "status", "deployed", "version", "1"));
+        secret.putObject("data")
+                .put("release", Values.base64(Base64.getEncoder().encodeToString(gzip.toByteArray())));
+        secret.withObjectProperty("metadata").put("creationTimestamp", "2027-01-01T00:00:00Z");
+        harbour.store().apply(KubeKind.SECRET, secret);
+
+        adapter.update("/deployment[name=hello]", "{'namespace':'taken'}");
+
+        adapter.expectOn("harbour", "somebody else has installed this release: theirs 7.0.0");
+        assertThat(repository.files().keySet())
+                .filteredOn(file -> file.endsWith("taken.web.yaml"))
+                .singleElement()
+                .asString()
+                .contains("blind");
+
+        adapter.update("/cluster[name=harbour]/deployment[name=hello]", "{'adopt':['web']}");
+
+        await().untilAsserted(() -> assertThat(repository.files().keySet())
+                .filteredOn(file -> file.endsWith("taken.web.yaml"))
+                .hasSize(2));
     }
 
     @Test

@@ -227,6 +227,8 @@ public interface Backend extends AutoCloseable {
         /** Whether an unconfirmed change with these effects has to be kept from the adapter. */
         public boolean needsConfirmation(List<SystemEffect> effects) {
             return effects.stream()
+                    // Every first install through Fleet may take over, and has to run before somebody can confirm it.
+                    .filter(effect -> effect.kind() != DestructiveEffect.Kind.TAKE_OVER)
                     .anyMatch(effect -> !defersEffects || !effect.kind().isDeferrable());
         }
 
