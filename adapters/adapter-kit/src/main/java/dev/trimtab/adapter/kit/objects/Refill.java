@@ -27,7 +27,7 @@ final class Refill {
      * What the last look has found.
      *
      * @param kinds of how many kinds the system showed an object of the target
-     * @param wasAway whether it has failed to answer since
+     * @param wasAway whether it has given no answer at all since. An error that it answers is no sign of a restart
      */
     private record Sight(int kinds, Optional<String> run, boolean wasAway) {
         static final Sight FIRST = new Sight(1, Optional.empty(), false);
@@ -80,7 +80,7 @@ final class Refill {
             }
             sights.put(target, new Sight(kinds, run, false));
         } catch (BackendException e) {
-            if (e instanceof BackendUnavailableException unavailable && !unavailable.isUnfinished()) {
+            if (e instanceof BackendUnavailableException unavailable && unavailable.isSilence()) {
                 sights.put(target, new Sight(last.kinds(), last.run(), true));
             }
         }

@@ -54,11 +54,11 @@ class ColleaguesTest {
 
     @Test
     void systemThatIsEmptyAfterAnOutageGetsEverythingWithTheNextChange() throws BackendException {
-        registry.failsReads = true;
+        registry.isAway = true;
         assertThatExceptionOfType(BackendUnavailableException.class)
                 .isThrownBy(() -> apply(Map.of("a", 1, "b", 1, "c", 1)));
         registry.records.clear();
-        registry.failsReads = false;
+        registry.isAway = false;
 
         apply(Map.of("a", 1, "b", 1, "c", 1));
 

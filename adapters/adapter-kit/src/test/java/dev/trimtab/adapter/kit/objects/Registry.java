@@ -7,6 +7,7 @@ import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.Configuration;
+import java.net.ConnectException;
 import java.net.URI;
 import java.util.Collection;
 import java.util.HashMap;
@@ -26,6 +27,9 @@ final class Registry implements SystemClient, Translation {
     boolean refuses;
 
     boolean failsReads;
+
+    /** Whether reads get no answer at all. */
+    boolean isAway;
 
     /** Whether the next write is carried out, and not answered. */
     boolean losesAnswer;
@@ -90,6 +94,9 @@ final class Registry implements SystemClient, Translation {
 
     @Override
     public Map<ObjectKey, JsonNode> read(URI endpoint, Collection<ObjectKey> keys) throws BackendException {
+        if (isAway) {
+            throw new BackendUnavailableException("no answer", new ConnectException());
+        }
         if (failsReads) {
             throw new BackendUnavailableException("the read has failed");
         }
