@@ -1,5 +1,10 @@
-import { inject, Injectable, Injector } from '@angular/core';
-import type { Problem } from './problem';
+import type { components } from '@api';
+import { inject, Injectable, InjectionToken, Injector } from '@angular/core';
+
+type Effect = components['schemas']['ApiEffect'];
+
+/** Opens the question whether the person accepts some effects. The dialog is loaded when it is first needed. */
+export const CONSENT_DIALOG = new InjectionToken<(injector: Injector, effects: Effect[]) => Promise<boolean>>('consent dialog');
 
 /** The kinds of destructive effects that the person at this page has accepted. A request for a change sends them to the server. */
 @Injectable({ providedIn: 'root' })
@@ -14,13 +19,13 @@ export class Consent {
   }
 
   /** The parameter for the ticked kinds, and for those of more effects that the person has accepted. */
-  query(more: { kind: string }[] = []): { 'allow-effects'?: string } {
+  query(more: Effect[] = []): { 'allow-effects'?: string } {
     const kinds = new Set([...[...this.sources].flatMap(accepted => accepted()), ...more.map(effect => effect.kind)]);
     return kinds.size ? { 'allow-effects': [...kinds].join(',') } : {};
   }
 
   /** Asks about the effects for which the server has refused a request, because no form has shown them. */
-  async ask(refusal: Problem): Promise<boolean> {
-    return (await import('../ui/consent-dialog')).askConsent(this.injector, refusal.body.effects ?? []);
+  ask(effects: Effect[]): Promise<boolean> {
+    return this.injector.get(CONSENT_DIALOG)(this.injector, effects);
   }
 }

@@ -48,7 +48,7 @@ export class Http {
         void this.router.navigate(['/login'], { queryParams: { to: this.router.url } });
       }
       const needed = problem.body['allow-effects'];
-      if (needed && (await this.consent.ask(problem))) {
+      if (needed && (await this.consent.ask(problem.body.effects ?? []))) {
         return this.send(method, url, { ...options, query: { ...options.query, 'allow-effects': needed.join(',') } });
       }
       throw needed ? Problem.local('You have not accepted the effects, so nothing was changed.') : problem;

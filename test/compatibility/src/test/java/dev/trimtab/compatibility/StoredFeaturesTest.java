@@ -164,10 +164,13 @@ class StoredFeaturesTest {
         assertThat(backends.runningReleases()).containsOnlyKeys("apps/web");
 
         if (source == Source.BACKUP) {
-            server.send("DELETE", "/lifecycle/v1.0.x/edge/deployment/hello", "");
+            server.send("DELETE", "/lifecycle/v1.0.x/edge/deployment/hello?allow-effects=uninstall", "");
         } else {
             JsonNode install = find(expected("transactions").required("transactions"), "comment", "install hello");
-            server.send("POST", "/api/v1/transactions/" + install.required("transaction") + "/rollback", "");
+            server.send(
+                    "POST",
+                    "/api/v1/transactions/" + install.required("transaction") + "/rollback?allow-effects=uninstall",
+                    "");
         }
 
         await().untilAsserted(() -> assertThat(backends.runningReleases()).isEmpty());

@@ -310,7 +310,7 @@ public final class TransactionService implements AutoCloseable {
     }
 
     /**
-     * Refuses a request that would lead to some effects later or in another way than by one commit, such as the start of a rollout.
+     * Refuses a request that would lead to some effects later, or in another way than by one commit.
      *
      * @throws ConsentRequiredException unless the request or the principal's standing consent allows all of them
      */

@@ -70,10 +70,9 @@ public final class StartupSaver {
         this.mode = context.connection().saveMode();
         this.others = others;
         this.saves = mode == SaveMode.BY_SERVER;
-        boolean hasMarks = isTracked(mode) || context.connection().netconf() != null;
-        this.isUnsaved = hasMarks && context.records().unsaved().get(MARK).isPresent();
-        this.areOthersStored =
-                hasMarks && context.records().unsaved().get(OTHERS).isPresent();
+
+        this.isUnsaved = context.records().unsaved().get(MARK).isPresent();
+        this.areOthersStored = context.records().unsaved().get(OTHERS).isPresent();
         if (areOthersStored) {
             others.announce();
         }

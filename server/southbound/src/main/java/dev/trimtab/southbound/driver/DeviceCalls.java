@@ -156,19 +156,25 @@ public record DeviceCalls(DeliveryState state, ChangeSender sender, long term) {
                 .filter(sent -> sent.revision().compareTo(intended.revision()) < 0
                         && sent.model().equals(intended.model())
                         && isUndone.test(sent.revision()))
-                .map(sent -> rolledBack(sent, intended))
+                .flatMap(sent -> rolledBack(sent, intended).stream())
                 .toList();
     }
 
-    /** A device that has all of a commit had the same before, or has failed to roll back. The two look alike, so nothing is deleted. */
-    private Event.RolledBack rolledBack(TargetSnapshot sent, TargetSnapshot intended) {
+    /**
+     * A device that has all of a commit had the same before, or has failed to roll back. The two look alike, so nothing is deleted. If the commit
+     * has only changed values, it does not count as rolled back, and its undo writes what the device had before.
+     */
+    private Optional<Event.RolledBack> rolledBack(TargetSnapshot sent, TargetSnapshot intended) {
         List<Path> places = Difference.paths(sent, intended);
         Optional<List<Path>> shown = uncounted().of(sent, intended, places);
-        List<Path> leftBehind = shown.filter(places::equals).stream()
-                .flatMap(List::stream)
+        List<Path> kept = shown.filter(places::equals).orElse(List.of());
+        List<Path> leftBehind = kept.stream()
                 .filter(place -> Nodes.at(intended, place).isEmpty())
                 .toList();
-        return new Event.RolledBack(sent, leftBehind, shown.isPresent());
+        return !kept.isEmpty() && leftBehind.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new Event.RolledBack(sent, leftBehind, shown.isPresent() && kept.size() == leftBehind.size()));
     }
 
     private UncountedWrites uncounted() {
