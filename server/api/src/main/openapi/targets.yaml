@@ -287,6 +287,7 @@ paths:
       description: *by-pages
       parameters:
         - {$ref: '#/components/parameters/selector'}
+        - {$ref: '#/components/parameters/allow-effects'}
         - *backends-limit
         - *backends-after
         - {$ref: '#/components/parameters/dry-run'}
@@ -301,6 +302,7 @@ paths:
       description: *by-pages
       parameters:
         - {$ref: '#/components/parameters/selector'}
+        - {$ref: '#/components/parameters/allow-effects'}
         - *backends-limit
         - *backends-after
         - {$ref: '#/components/parameters/dry-run'}

@@ -37,6 +37,8 @@ class GrammarTest {
 
     /** Numbers, new names, and names that are needed before a login or that only files know. */
     private static final Set<String> NOT_COMPLETED = Set.of(
+            "--admit",
+            "--question",
             "--branch",
             "--commit",
             "--depth",
