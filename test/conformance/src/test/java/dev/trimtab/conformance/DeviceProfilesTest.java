@@ -400,11 +400,12 @@ class DeviceProfilesTest {
         }
     }
 
-    @Test
-    void eosSavesNeitherAnImportNorAnUnconfirmedChange() throws IOException {
-        try (var device = new VendorDevice(Vendor.EOS, model)) {
+    @ParameterizedTest
+    @EnumSource(names = {"EOS", "SR_LINUX"})
+    void serverSavesNeitherAnImportNorAnUnconfirmedChange(Vendor vendor) throws IOException {
+        try (var device = new VendorDevice(vendor, model)) {
             configure(device.inside(), "{'box:host':{'name':'leaf'}}");
-            connect(device.port(), profile(Vendor.EOS));
+            connect(device.port(), profile(vendor));
             ok("POST", "/api/v1/targets/" + target + "/import", "");
             String commit = ok(
                             "POST",

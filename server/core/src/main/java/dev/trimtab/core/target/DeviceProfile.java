@@ -54,7 +54,9 @@ public record DeviceProfile(
         /** The device answers a Set that fails its commit with the status RESOURCE_EXHAUSTED. */
         REFUSES_WITH_EXHAUSTED,
         /** The device has no Subscribe, and does not say so with UNIMPLEMENTED. */
-        LACKS_SUBSCRIBE
+        LACKS_SUBSCRIBE,
+        /** The device saves its configuration with a command of its datastore {@code tools}, and not with {@code write memory}. */
+        SAVES_WITH_TOOLS
     }
 
     /** The elements of a path that are qualified with their module. */
@@ -90,7 +92,7 @@ public record DeviceProfile(
                         Map.of("module-names", "first", "save", "by-device"),
                         Habit.REFUSES_WITH_INTERNAL,
                         Habit.ANSWERS_EMPTY);
-            case "sr-linux" -> vendor(Map.of("origin", "openconfig", "save", "never"));
+            case "sr-linux" -> vendor(Map.of("origin", "openconfig", "save", "by-server"), Habit.SAVES_WITH_TOOLS);
             case "eos" -> vendor(Map.of("save", "by-server"));
             case "junos" ->
                 vendor(

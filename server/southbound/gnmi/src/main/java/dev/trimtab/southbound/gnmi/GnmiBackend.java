@@ -232,12 +232,16 @@ final class GnmiBackend implements Backend {
         return Saving.UNKNOWN;
     }
 
-    /** Saves the configuration as EOS takes it: with a command under the origin {@code cli}. */
+    /** Saves the configuration with a command under the origin {@code cli}. SR Linux has no gNMI path to its datastore {@code tools}. */
     @Override
     public void save(long term) throws BackendRefusedException, BackendUnavailableException {
         Update.Builder command = Update.newBuilder();
         command.getPathBuilder().setOrigin("cli");
-        command.getValBuilder().setAsciiVal("write memory");
+        command.getValBuilder()
+                .setAsciiVal(
+                        values.paths().has(DeviceProfile.Habit.SAVES_WITH_TOOLS)
+                                ? "tools system configuration save"
+                                : "write memory");
         var nothing = new BackendChange(term, List.of(), List.of(), List.of());
         send(withTerm ->
                 request(nothing, withTerm).toBuilder().addUpdate(command).build());
