@@ -10,8 +10,9 @@ import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
+import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLServerSocket;
@@ -21,7 +22,7 @@ import javax.net.ssl.SSLSocket;
  * Hands backups from one node to another before their servers run. Both show the cluster's certificate. It uses the port of
  * Raft, so an open port for commands means a running server.
  *
- * <p>A request is what is wanted, and whether the content is too. The answer is a name, empty for none, and then the size and the content.
+ * <p>A request is what is wanted, and whether the content is too. The answer is the names with spaces between them, and then the size and the content of the first.
  */
 record BackupExchange(LocalBackups backups, SSLContext tls) {
     /** How far after the port of a node's address it is. */
@@ -63,12 +64,12 @@ record BackupExchange(LocalBackups backups, SSLContext tls) {
     private void answer(Socket socket) throws IOException {
         socket.setSoTimeout(SILENCE_MILLIS);
         var in = new DataInputStream(socket.getInputStream());
-        Optional<String> name = backups.find(in.readUTF());
+        List<String> names = backups.find(in.readUTF());
         boolean withContent = in.readBoolean();
         var out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
-        out.writeUTF(name.orElse(""));
-        if (withContent && name.isPresent()) {
-            Path file = backups.folder().resolve(name.get());
+        out.writeUTF(String.join(" ", names));
+        if (withContent && !names.isEmpty()) {
+            Path file = backups.folder().resolve(names.getFirst());
             out.writeLong(Files.size(file));
             Files.copy(file, out);
         }
@@ -76,10 +77,13 @@ record BackupExchange(LocalBackups backups, SSLContext tls) {
     }
 
     /** What {@link LocalBackups#find} gives on another node. */
-    Optional<String> find(URI node, String wanted) throws IOException {
+    List<String> find(URI node, String wanted) throws IOException {
         try (Socket socket = ask(node, wanted, false)) {
-            return Optional.of(new DataInputStream(socket.getInputStream()).readUTF())
-                    .filter(LocalBackups::isName);
+            return Stream.of(new DataInputStream(socket.getInputStream())
+                            .readUTF()
+                            .split(" ", -1))
+                    .filter(LocalBackups::isName)
+                    .toList();
         }
     }
 

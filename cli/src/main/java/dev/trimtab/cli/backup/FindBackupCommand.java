@@ -13,10 +13,11 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -74,25 +75,35 @@ public final class FindBackupCommand implements Callable<Integer> {
 
     /** Only when all nodes have answered is it known which backup is the newest. */
     private String collect(BackupExchange exchange, List<URI> others) throws IOException, InterruptedException {
-        Optional<String> own = exchange.backups().find(wanted);
-        if (own.isPresent() && !wanted.equals(LocalBackups.NEWEST)) {
-            return own.get();
+        List<String> own = exchange.backups().find(wanted);
+        if (!own.isEmpty() && !wanted.equals(LocalBackups.NEWEST)) {
+            return own.getFirst();
         }
-        SortedMap<String, URI> offers = new TreeMap<>();
+        Map<String, URI> offers = new HashMap<>();
         for (URI node : others) {
-            await(exchange, node).ifPresent(name -> offers.put(name, node));
+            await(exchange, node).forEach(name -> offers.put(name, node));
         }
-        if (offers.isEmpty() || (own.isPresent() && own.get().compareTo(offers.lastKey()) >= 0)) {
-            return own.orElseThrow(() -> new IOException(
+        List<String> found = LocalBackups.newestOfEachStore(Stream.concat(own.stream(), offers.keySet().stream()));
+        if (found.isEmpty()) {
+            throw new IOException(
                     wanted.equals(LocalBackups.NEWEST)
                             ? "no node has a scheduled backup"
-                            : "no node has the backup " + wanted));
+                            : "no node has the backup " + wanted);
         }
-        exchange.fetch(offers.lastEntry().getValue(), offers.lastKey());
-        return offers.lastKey();
+        if (found.size() > 1) {
+            throw new IOException(
+                    "the backups are of several stores, and the newest may be of a server that started empty."
+                            + " Set backups.restore to a file's name. The newest backups of these stores are "
+                            + String.join(", ", found));
+        }
+        String name = found.getFirst();
+        if (!own.contains(name)) {
+            exchange.fetch(Objects.requireNonNull(offers.get(name)), name);
+        }
+        return name;
     }
 
-    private Optional<String> await(BackupExchange exchange, URI node) throws IOException, InterruptedException {
+    private List<String> await(BackupExchange exchange, URI node) throws IOException, InterruptedException {
         for (int tries = 1; ; tries++) {
             if (BackupExchange.isRunning(node)) {
                 throw new IOException(
