@@ -1,5 +1,6 @@
 package dev.trimtab.plugin.lifecycle;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.ModelId;
@@ -65,12 +66,12 @@ public final class LifecyclePlugin implements ModelPlugin {
         var lists = new ChangedLists(change);
         List<Violation> violations = new ArrayList<>(LeafRules.check(lists.changed()));
         if (!change.isUndo()) {
-            lists.changed()
-                    .forEach((path, entry) -> violations.addAll(LeafRules.checkValuePaths(
-                            path,
-                            lists.before(path.elements().getFirst().name())
-                                    .getOrDefault(entry.path("name").asText(), MissingNode.getInstance()),
-                            entry)));
+            lists.changed().forEach((path, entry) -> {
+                JsonNode before = lists.before(path.elements().getFirst().name())
+                        .getOrDefault(entry.path("name").asText(), MissingNode.getInstance());
+                violations.addAll(LeafRules.checkValuePaths(path, before, entry));
+                violations.addAll(LeafRules.checkPasswords(path, before, entry));
+            });
         }
         violations.addAll(new ClusterRules(lists, change.isUndo(), Instant.now()).check());
         if (!change.isAutomaticUndo()) {

@@ -244,6 +244,42 @@ final class LifecyclePluginTest {
                 .isEmpty();
     }
 
+    private static String withValuesFile(String file) {
+        return deployment("1.10.0", ",'override':[{'release':'web','values-yaml':'" + file + "'}]");
+    }
+
+    @Test
+    void newPasswordInAValuesFileIsRefusedWithItsPathAlone() {
+        Map.of(
+                        "db: {adminPassword: hunter2}", "db.adminPassword",
+                        "users: [{password: 271828}]", "users.password",
+                        "env: [{name: DB_PASSWORD, value: hunter2}]", "env.value",
+                        "tls: {key: -----BEGIN PRIVATE KEY----- hunter2hunter2hunter2}", "tls.key")
+                .forEach((file, path) -> assertThat(change(APP, withValuesFile(file)))
+                        .singleElement()
+                        .asString()
+                        .startsWith("password-in-values")
+                        .contains(" at " + path + " in ")
+                        .doesNotContain("hunter2", "271828"));
+        assertThat(
+                        change(
+                                APP,
+                                withValuesFile(
+                                        "{password: null, usePassword: true, passwordKey: pw, existingSecret: {password: pw}, dbPassword: $(PW)}")))
+                .isEmpty();
+    }
+
+    @Test
+    void storedPasswordInAValuesFileMayStayAndAnUndoMayBringItBack() {
+        assertThat(change(APP, withValuesFile("password: hunter2"), true)).isEmpty();
+
+        stored.put(APP, withValuesFile("password: hunter2"));
+
+        assertThat(change(APP, withValuesFile("{password: hunter2, replicas: 2}")))
+                .isEmpty();
+        assertThat(change(APP, withValuesFile("password: another"))).hasSize(1);
+    }
+
     @Test
     void fleetCannotUpgradeCrds() {
         stored.put(LAB, cluster(",'method':'fleet'"));
