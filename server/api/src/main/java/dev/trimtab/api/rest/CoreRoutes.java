@@ -271,7 +271,8 @@ final class CoreRoutes {
         routes.answer(ReviewsApi.RESTORE_PLACE, sets::restore);
         routes.answer(ReviewsApi.REMOVE_OPERATION, sets::remove);
         routes.answer(ReviewsApi.REVIEW_CHANGE_SET, sets::review);
-        routes.handle(ReviewsApi.COMMIT_CHANGE_SET, call -> sets.commit(call, call.param("id"), "", Consent.NONE));
+        routes.handle(
+                ReviewsApi.COMMIT_CHANGE_SET, call -> sets.commit(call, call.param("id"), "", Consent.NONE, false));
         var warnings = new ApproverWarnings(
                 services.base().identities().people(), services.kernel().authorizer());
         var requests = new ChangeRequestResource(

@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param outputs the targets that only services change and that rules protect, each with the names of those rules; the author may not know them
  * @param proposal null for a request for approval, and for the proposal of a loop
  * @param unchanged the targets that its author wrote to without a change; its comment can speak of them too
+ * @param noOverwrite whether its commit is refused if it may overwrite a value that somebody else has set at a backend
  */
 public record ChangeRequest(
         String id,
@@ -51,7 +52,8 @@ public record ChangeRequest(
         @Nullable Instant committed,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Set<String>> outputs,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Proposal proposal,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> unchanged) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> unchanged,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean noOverwrite) {
 
     public ChangeRequest {
         outputs = Objects.requireNonNullElse(outputs, Map.of()); // most records lack it
@@ -136,7 +138,8 @@ public record ChangeRequest(
                 null,
                 Map.of(),
                 null,
-                List.of());
+                List.of(),
+                false);
     }
 
     /** Whether it is a loop's proposal, which takes no approvals: one of the loop's reviewers commits it in their own name. */
@@ -220,7 +223,16 @@ public record ChangeRequest(
         return with(decisions, time, proposal == null ? null : new Proposal(proposal.undoes(), principal.subject()));
     }
 
+    ChangeRequest withNoOverwrite() {
+        return with(decisions, committed, proposal, true);
+    }
+
     private ChangeRequest with(List<Decision> all, @Nullable Instant time, @Nullable Proposal next) {
+        return with(all, time, next, noOverwrite);
+    }
+
+    private ChangeRequest with(
+            List<Decision> all, @Nullable Instant time, @Nullable Proposal next, boolean forbidsOverwriting) {
         return new ChangeRequest(
                 id,
                 author,
@@ -237,6 +249,7 @@ public record ChangeRequest(
                 time,
                 outputs,
                 next,
-                unchanged);
+                unchanged,
+                forbidsOverwriting);
     }
 }

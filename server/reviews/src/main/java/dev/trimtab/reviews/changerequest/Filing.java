@@ -41,6 +41,13 @@ public final class Filing {
     private final ChangeSets changeSets;
     private final RequestStore requests;
 
+    /** The options of its author that a request keeps for its commit. */
+    private record Terms(Consent consent, boolean noOverwrite) {
+        static Terms of(Command command) {
+            return new Terms(command.consent(), command.noOverwrite());
+        }
+    }
+
     Filing(Kernel kernel, ChangeSets changeSets, RequestStore requests) {
         this.kernel = kernel;
         this.changeSets = changeSets;
@@ -74,9 +81,9 @@ public final class Filing {
                 .objections());
     }
 
-    /** Asks for the approval of what a change set changes now. An open request for the same difference is returned as it is. */
-    public View request(Principal author, String changeSet, String comment, Consent consent) {
-        return request(author, changeSet, comment, consent, false);
+    /** Asks for the approval of what a change set changes now. An open request for the same difference is returned in place of a new one. */
+    public View request(Principal author, String changeSet, String comment, Consent consent, boolean noOverwrite) {
+        return request(author, changeSet, comment, new Terms(consent, noOverwrite), false);
     }
 
     /** Asks for the approval of a command. It is kept as a change set, unless that would make another difference, or is too large. */
@@ -90,7 +97,7 @@ public final class Filing {
                         needed,
                         null,
                         null,
-                        command.consent()))
+                        Terms.of(command)))
                 .map(stored -> new View(stored.request(), stored.status(), false, true))
                 .orElseGet(() -> requestAsChangeSet(command));
     }
@@ -146,7 +153,7 @@ public final class Filing {
             if (command.is(Trait.UNDO)) {
                 kernel.transactions().commit(command.asDryRun()); // fails if an erasure has missed the change set
             }
-            View view = request(author, id, comment, command.consent(), true);
+            View view = request(author, id, comment, Terms.of(command), true);
             Draft draft = view.request().draft();
             isUsed = draft != null && draft.id().equals(id);
             return view;
@@ -157,7 +164,7 @@ public final class Filing {
         }
     }
 
-    private View request(Principal author, String changeSet, String comment, Consent consent, boolean isTemporary) {
+    private View request(Principal author, String changeSet, String comment, Terms terms, boolean isTemporary) {
         ChangeRequests.checkComment(comment);
         // The version comes first: after an edit in between, the request is outdated.
         long version = changeSets
@@ -172,11 +179,12 @@ public final class Filing {
         var draft = new Draft(changeSet, version, isTemporary);
         Command command = new Command(author, review.set().operations(), why, "", Map.of(), true)
                 .withLineages(review.set().lineages())
-                .allowing(consent);
+                .withNoOverwrite(terms.noOverwrite())
+                .allowing(terms.consent());
         List<Objection> objections = kernel.transactions().commit(command).objections();
         Stored stored = propose(command, objections, draft)
                 .or(() -> Referral.among(objections)
-                        .map(needed -> file(author, why, needed.difference(), needed, draft, null, consent)))
+                        .map(needed -> file(author, why, needed.difference(), needed, draft, null, terms)))
                 .orElseThrow(() -> ChangeRequests.precondition(
                         author.source().is(Trait.PROPOSES)
                                 ? "change set " + changeSet + " changes nothing"
@@ -212,7 +220,7 @@ public final class Filing {
                         Referral.among(objections).orElse(null),
                         draft,
                         new Proposal(undoneBy(command), ""),
-                        command.consent()));
+                        Terms.of(command)));
     }
 
     private long undoneBy(Command command) {
@@ -225,7 +233,7 @@ public final class Filing {
     }
 
     Stored file(Principal author, String comment, Referral needed, @Nullable Draft draft) {
-        return file(author, comment, needed.difference(), needed, draft, null, Consent.NONE);
+        return file(author, comment, needed.difference(), needed, draft, null, new Terms(Consent.NONE, false));
     }
 
     private synchronized Stored file(
@@ -235,13 +243,20 @@ public final class Filing {
             @Nullable Referral needed,
             @Nullable Draft draft,
             @Nullable Proposal proposal,
-            Consent consent) {
+            Terms terms) {
         SortedMap<String, Set<String>> rules = needed == null ? Collections.emptySortedMap() : needed.rules();
         Optional<Stored> open = same(author, difference, rules, proposal != null)
                 .filter(one -> one.status().isOpen())
                 .findFirst();
         if (open.isPresent()) {
-            return open.get();
+            Stored earlier = open.get();
+            if (!terms.noOverwrite() || earlier.request().noOverwrite()) {
+                return earlier;
+            }
+            String id = earlier.request().id();
+            return requests.replace(earlier, earlier.request().withNoOverwrite())
+                    ? requests.find(id).orElseThrow(() -> ChangeRequests.notFound(id))
+                    : file(author, comment, difference, needed, draft, proposal, terms);
         }
 
         var request = new ChangeRequest(
@@ -260,12 +275,13 @@ public final class Filing {
                 null,
                 needed == null ? Map.of() : needed.outputs(),
                 proposal,
-                difference.unchanged().stream().map(TargetId::value).sorted().toList());
+                difference.unchanged().stream().map(TargetId::value).sorted().toList(),
+                terms.noOverwrite());
         requests.add(
                 request,
                 Maps.transformValues(
                         difference.changes(),
-                        change -> change.with(change.lineage().with(consent, false))));
+                        change -> change.with(change.lineage().with(terms.consent(), false))));
         return requests.find(request.id()).orElseThrow(() -> ChangeRequests.notFound(request.id()));
     }
 

@@ -168,6 +168,21 @@ public record WriteOptions(
                 abandoned);
     }
 
+    public WriteOptions orNoOverwrite(boolean wanted) {
+        return new WriteOptions(
+                comment,
+                idempotencyKey,
+                dryRun,
+                requestsApproval,
+                proposes,
+                patience,
+                undoIfRefused,
+                noOverwrite || wanted,
+                consent,
+                confirmation,
+                abandoned);
+    }
+
     public WriteOptions commented(String text) {
         return new WriteOptions(
                 text,

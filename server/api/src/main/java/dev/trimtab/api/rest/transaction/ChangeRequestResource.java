@@ -86,7 +86,7 @@ public record ChangeRequestResource(
         NewChangeRequestDto body = call.largeBody();
         Principal author = body.proposeOr(false) ? call.principal().as(Source.PROPOSAL) : call.principal();
         View view = ChangeSetResource.explaining(() -> requests.filing()
-                .request(author, body.changeSet(), body.commentOr(""), WriteOptions.consent(call.query())));
+                .request(author, body.changeSet(), body.commentOr(""), WriteOptions.consent(call.query()), false));
         var location = isApprovals ? ReviewsApi.GET_APPROVAL : ReviewsApi.GET_CHANGE_REQUEST;
         call.ctx().header("Location", location.url(view.request().id()));
         return whole(call.principal(), view);
@@ -125,7 +125,7 @@ public record ChangeRequestResource(
                             + (draft == null ? ", by sending the same " + request.noun() + " again" : ""))
                     .asException();
         }
-        sets.commit(call, draft.id(), request.comment(), requests.consent(request));
+        sets.commit(call, draft.id(), request.comment(), requests.consent(request), request.noOverwrite());
     }
 
     public ApprovalDto decide(Call<ApprovalCommentDto> call, boolean approves) {

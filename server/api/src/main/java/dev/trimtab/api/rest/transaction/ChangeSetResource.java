@@ -160,10 +160,10 @@ public record ChangeSetResource(ChangeSets sets, ChangeRequests changeRequests, 
                         .orElse(null));
     }
 
-    /** Commits a change set. Its comment is that of the request, or else {@code usualComment}, or else its title. It has the consent of the request, and {@code carried}. */
-    public void commit(Call<?> call, String id, String usualComment, Consent carried) {
+    /** Commits a change set. Its comment is that of the request, or else {@code usualComment}, or else its title. It has the options of the request, with {@code carried} and {@code noOverwrite}. */
+    public void commit(Call<?> call, String id, String usualComment, Consent carried, boolean noOverwrite) {
         Principal principal = call.principal();
-        WriteOptions options = changes.options(call).allowing(carried);
+        WriteOptions options = changes.options(call).allowing(carried).orNoOverwrite(noOverwrite);
         var commit = new ChangeSets.Commit(
                 comment(call, options, usualComment),
                 options.idempotencyKey(),
@@ -180,7 +180,9 @@ public record ChangeSetResource(ChangeSets sets, ChangeRequests changeRequests, 
                         id,
                         commit,
                         made -> changes.undoneIfRefused(principal, made, options)),
-                () -> changeRequests.filing().request(principal, id, commit.comment(), commit.consent())));
+                () -> changeRequests
+                        .filing()
+                        .request(principal, id, commit.comment(), commit.consent(), commit.noOverwrite())));
         changes.answerWithTransaction(call, result, options);
     }
 

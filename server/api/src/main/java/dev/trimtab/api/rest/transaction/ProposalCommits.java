@@ -29,7 +29,8 @@ record ProposalCommits(ChangeRequests requests, Changes changes) {
         }
         WriteOptions options = given.commented(
                         Proposals.credited(request, ChangeSetResource.comment(call, given, request.comment())))
-                .allowing(requests.consent(request));
+                .allowing(requests.consent(request))
+                .orNoOverwrite(request.noOverwrite());
         try {
             changes.answerWithTransaction(call, make(principal, request, options), options);
         } catch (FailureException e) {
