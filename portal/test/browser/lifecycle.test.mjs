@@ -94,7 +94,7 @@ it('shows an uninstall first, and asks before the commit and before its undo', a
   await page.getByRole('alert').getByText('uninstalls the release sd-core/sd-core').waitFor();
   assert.ok(await page.getByRole('button', { name: 'Commit' }).isDisabled());
   assert.deepEqual(await findings(page, width => portal.picture(page, `effects ${width}`)), []);
-  await page.getByLabel('I accept the 2 effects').check();
+  await page.getByLabel('I accept the 2 destructive effects').check();
   await page.getByRole('button', { name: 'Commit' }).click();
   await page.waitForURL(/history/);
 

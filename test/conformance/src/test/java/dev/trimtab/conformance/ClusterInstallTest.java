@@ -61,8 +61,8 @@ class ClusterInstallTest {
         Process single = start(1, "trimtab up --config trimtab.conf", "single.log");
         await().atMost(PATIENCE)
                 .until(() -> Files.readString(machine(1).resolve("single.log")).contains("REST at"));
-        String password = Files.readString(machine(1).resolve("single.log"))
-                .replaceFirst("(?s).*has the password (\\S+).*", "$1");
+        String password =
+                Files.readString(machine(1).resolve("initial-admin-password")).strip();
         byte[] key = Files.readAllBytes(machine(1).resolve("data.key"));
 
         run(blocks.get(0));
