@@ -114,6 +114,15 @@ final class WorkflowText {
                     .forEach(one -> lines.add("  {} {} {} {}", one.operation(), one.target(), one.path(), one.value()));
         }
         ChangeText.effects(plan.effectsOrEmpty()).forEach(line -> lines.add(line.text()));
+        List<String> kinds = plan.effectsOrEmpty().stream()
+                .map(effect -> effect.kind())
+                .filter(kind -> !kind.equals("unknown"))
+                .distinct()
+                .toList();
+        lines.addIf(
+                !kinds.isEmpty(),
+                "unless its steps allow these effects, it stops there without --allow-effects {}",
+                String.join(",", kinds));
         WorkflowErrorDto error = plan.error();
         return lines.add("it would be {}{}", plan.status(), error == null ? "" : ": " + error.detail())
                 .toList();

@@ -21,7 +21,7 @@ class DestructiveCommandTest {
     private static final String QUESTION = "Make this change?";
 
     @Test
-    void asksAPersonAndTellsAScript(@TempDir Path folder) {
+    void asksAPersonAndRefusesAScriptWithoutConsent(@TempDir Path folder) {
         try (var clusters = new SimulatedClusters(3);
                 AcmeServer server = AcmeServer.startEmpty(folder.resolve("server"))) {
             Program trimtab = Program.trimtab()
@@ -55,9 +55,14 @@ class DestructiveCommandTest {
                             .out())
                     .contains("committed")
                     .doesNotContain(QUESTION);
-            assertThat(trimtab.run("delete", "-t", "edge", "/cluster[name=edge-03]")
-                            .out())
-                    .containsSubsequence("committed", UNINSTALL);
+            Program third = trimtab.with("delete", "-t", "edge", "/cluster[name=edge-03]");
+            Program.Outcome refused = third.run();
+            assertThat(refused.exit()).isEqualTo(1);
+            assertThat(refused.err())
+                    .containsSubsequence("nothing was changed", UNINSTALL, "--allow-effects uninstall");
+            assertThat(atATerminal(third.with("-o", "json"), "n\n").out())
+                    .containsSubsequence(UNINSTALL, QUESTION, "nothing was changed");
+            assertThat(third.run("--allow-effects", "uninstall").out()).containsSubsequence("committed", UNINSTALL);
         }
     }
 

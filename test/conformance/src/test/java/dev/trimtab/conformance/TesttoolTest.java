@@ -86,7 +86,8 @@ class TesttoolTest {
     /** The device may keep an ordered list in its own order. */
     private static void assertAppliedOnlyIfInOrder(RouterTarget target, RouterTarget reader, List<String> order) {
         String rules = order.stream().map("{'name':'%s'}"::formatted).collect(Collectors.joining(","));
-        JsonNode answer = target.send("PUT", target.url("/configuration"), "{'rule':[" + rules + "]}");
+        JsonNode answer =
+                target.send("PUT", target.url("/configuration?allow-effects=overwrite"), "{'rule':[" + rules + "]}");
         String status = await().until(
                         () -> target.send("GET", "/api/v1/transactions/" + answer.path("transaction"), "")
                                 .findPath("status")

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
@@ -34,6 +35,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -479,7 +481,11 @@ final class InstanceExecutor {
     /** A step has its own consent and that of the instance's starter. An undo that the workflow makes by itself never waits for consent. */
     private Command onTerms(Command command, StepFunction.Commit commit) {
         if (state.undoing() || (commit.isUndo() && commit.author() == null)) {
-            return command.allowing(Consent.of(DestructiveEffect.Kind.values()));
+            // Nobody has previewed it, so it leaves the values that colleagues have set at a device since.
+            return command.allowing(Consent.of(DestructiveEffect.Kind.values()))
+                    .withLineages(Map.copyOf(Maps.transformValues(
+                            command.lineages(),
+                            one -> one.isUndo() && !one.keepsDrift() ? one.keepingDrift(command.source()) : one)));
         }
         return command.allowing(consent().and(Consent.parse(commit.change().allowEffects())))
                 .withNoOverwrite(

@@ -74,8 +74,9 @@ public final class Steering {
         Effect.Approval approval = question == null ? null : question.withoutYes();
         if (approval != null) {
             if (!principal.groups().contains(approval.group())) {
-                throw new Failure.Denied("the group " + approval.group() + " has not approved instance " + instance.id()
-                                + ", so only one of its members can skip a step. A retry asks again")
+                throw new Failure.Denied(
+                                "the group " + approval.group() + " has not approved instance " + instance.id()
+                                        + ", so a step can be skipped only by a member of that group who may also steer the workflow. A retry asks again")
                         .asException();
             }
             requireAnotherPerson(principal, instance, approval);

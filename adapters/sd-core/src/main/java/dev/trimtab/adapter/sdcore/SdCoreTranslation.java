@@ -63,7 +63,7 @@ public final class SdCoreTranslation implements Translation {
 
     @Override
     public Optional<EffectAnalyzer> effectAnalyzer() {
-        return Optional.of(new SiteRemovals());
+        return Optional.of(new CoreLosses());
     }
 
     @Override

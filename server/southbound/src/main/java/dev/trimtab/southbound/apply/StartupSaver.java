@@ -31,9 +31,6 @@ public final class StartupSaver {
     private static final String TURNED_OFF =
             "connection/netconf/save-startup is off, so a restart of the device loses changes";
 
-    private static final String WITHHELD =
-            "not saved, because somebody else has edited the device since its last save. To save their edit too, run: trimtab call -t system '/system/targets/target[name=%s]/save'%s";
-
     private static final String MARK = "changes";
     private static final String OTHERS = "others";
 
@@ -268,11 +265,14 @@ public final class StartupSaver {
     /** Returns why it has not saved. */
     private Optional<String> saveOurs() {
         if (others.exist()) {
-            String reason = WITHHELD.formatted(
-                    context.id().target(),
-                    context.id().isDefault()
-                            ? ""
-                            : " '{\"backend\": \"" + context.id().name() + "\"}'");
+            String reason =
+                    "not saved, because somebody else has edited the device since its last save. To save their edit too, run: trimtab call -t system '/system/targets/target[name=%s]/save'%s"
+                            .formatted(
+                                    context.id().target(),
+                                    context.id().isDefault()
+                                            ? ""
+                                            : " '{\"backend\": \""
+                                                    + context.id().name() + "\"}'");
             storeOthers(true);
             context.report().unsaved(UnsavedCause.WITHHELD, reason);
             return Optional.of(reason);

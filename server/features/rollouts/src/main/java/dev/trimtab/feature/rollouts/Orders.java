@@ -179,15 +179,17 @@ record Orders(Kernel kernel, Subjects subjects) {
                 template);
     }
 
-    /** Without consent to overwrite, waves leave a member with drift as it is. So only the other effects refuse a rollout. */
+    /** Without consent to overwrite, waves leave a member with drift as it is. So drift refuses a rollout only if no member would be left. */
     void requireConsentInWaves(Principal author, Consent consent, CommitResult tried) {
+        Map<Boolean, List<DestructiveEffect>> byOverwriting = tried.effects().stream()
+                .collect(Collectors.partitioningBy(effect -> effect.kind() == DestructiveEffect.Kind.OVERWRITE));
+        boolean leavesAll = byOverwriting.getOrDefault(true, List.of()).stream()
+                .map(DestructiveEffect::target)
+                .collect(Collectors.toSet())
+                .containsAll(tried.targets().keySet());
         kernel.transactions()
                 .requireConsent(
-                        author,
-                        consent,
-                        tried.effects().stream()
-                                .filter(effect -> effect.kind() != DestructiveEffect.Kind.OVERWRITE)
-                                .toList());
+                        author, consent, leavesAll ? tried.effects() : byOverwriting.getOrDefault(false, List.of()));
     }
 
     private static Map<String, Order.Place> places(Set<String> members, CommitResult tried) {

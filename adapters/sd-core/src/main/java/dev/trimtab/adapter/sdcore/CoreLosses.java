@@ -10,23 +10,50 @@ import dev.trimtab.model.TargetId;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Names what the cores lose when a site is deleted. It compares the two configurations and translates neither, so a commit that keeps all
- * sites does not wait for the translation of a large one. Source: ADR 86.
+ * Names what the cores lose when a site or the keys of a SIM card are deleted. It compares the two configurations and translates neither, so a
+ * commit does not wait for the translation of a large site. Source: ADR 86.
  */
-final class SiteRemovals implements EffectAnalyzer {
+final class CoreLosses implements EffectAnalyzer {
     @Override
     public List<DestructiveEffect> effects(TargetId target, Configuration before, Configuration after, boolean isUndo) {
-        Set<Path> staying = sites(after).map(ConfigNode::path).collect(Collectors.toSet());
+        Map<Path, ConfigNode> staying = sites(after).collect(Collectors.toMap(ConfigNode::path, site -> site));
         return sites(before)
-                .filter(site -> !staying.contains(site.path()))
-                .flatMap(site -> effect(site).stream())
+                .flatMap(site -> {
+                    ConfigNode next = staying.get(site.path());
+                    return next == null ? effect(site).stream() : isUndo ? Stream.empty() : lostKeys(site, next);
+                })
                 .toList();
+    }
+
+    /** The cards whose IMSI has no keys afterwards. A retired card keeps its keys in the configuration, so it is none of them. */
+    private static Stream<DestructiveEffect> lostKeys(ConfigNode site, ConfigNode next) {
+        if (site.subtree("sim-card").equals(next.subtree("sim-card"))) {
+            return Stream.empty();
+        }
+        Set<String> kept = next.list("sim-card", "sim-id").stream()
+                .filter(SimCards::hasKeys)
+                .flatMap(card -> card.optionalText("imsi").stream())
+                .collect(Collectors.toSet());
+        return SiteStates.cores(site).stream()
+                .limit(1)
+                .flatMap(core -> site.list("sim-card", "sim-id").stream()
+                        .filter(card -> SimCards.hasKeysAtCore(card)
+                                && card.optionalText("imsi")
+                                        .filter(imsi -> !kept.contains(imsi))
+                                        .isPresent())
+                        .map(card -> new DestructiveEffect(
+                                core.toString(),
+                                DestructiveEffect.Kind.DELETE,
+                                card.path(),
+                                "deletes the keys of the SIM card " + card.key("sim-id")
+                                        + " from the core, with its sequence numbers")));
     }
 
     private static Stream<ConfigNode> sites(Configuration configuration) {
