@@ -24,7 +24,8 @@ import type { Overwrite } from './overwrites-note';
   styles: ':host { display: contents; } label { flex-wrap: nowrap; }',
 })
 export class AcceptEffects {
-  readonly effects = input.required<Effect[]>();
+  /** It is not required, because a request of the page may ask for the ticks before the input is set. */
+  readonly effects = input<Effect[]>([]);
   readonly overwrites = input<Overwrite[]>([]);
   protected readonly others = computed(() => besides(this.effects(), this.overwrites()));
   private readonly text = computed(() => JSON.stringify(this.others()));
