@@ -273,7 +273,10 @@ class DeviceProfilesTest {
             applied("update", "/", "{'box:host':{'name':'leaf'},'vlan':[{'id':7,'name':'lab'}]}");
             configure(device.inside(), "{'box-extra:host':{'contact':'noc'},'box:vlan':[{'id':1,'name':'default'}]}");
 
-            ok("PATCH", "/api/v1/targets/" + target + "?allow-effects=delete", "{'connection':{'exclusive':true,'drift':'correct'}}");
+            ok(
+                    "PATCH",
+                    "/api/v1/targets/" + target + "?allow-effects=delete",
+                    "{'connection':{'exclusive':true,'drift':'correct'}}");
 
             await().atMost(PATIENCE)
                     .untilAsserted(() -> assertThat(has(device.inside()))

@@ -345,7 +345,8 @@ class RestartsTest {
     }
 
     private void remove(String target) {
-        assertThat(clients.rest("DELETE", "/api/v1/targets/" + target + "?allow-effects=delete", "", "").status())
+        assertThat(clients.rest("DELETE", "/api/v1/targets/" + target + "?allow-effects=delete", "", "")
+                        .status())
                 .isLessThan(300);
     }
 
