@@ -104,7 +104,7 @@ it('shows an uninstall first, and asks before the commit and before its undo', a
   const ready = row(page, 'edge-10').getByText('ready');
   await row(page, 'edge-10').waitFor();
   await ready.first().waitFor({ state: 'detached' });
-  const { transaction } = await portal.request('PUT', `${DATA}?path=/cluster[name=edge-10]/label[name=tier]`, {
+  const { transaction } = await portal.request('PUT', `${DATA}?path=/cluster[name=edge-10]/label[name=tier]&allow-effects=take-over`, {
     name: 'tier',
     value: 'edge',
   });
