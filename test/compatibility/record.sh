@@ -73,6 +73,11 @@ fill_log() {
     await test ! -e data/raft/trimtab-1.log
 }
 
+# Since format 8, each transaction of this account is stored with its standing consent.
+add_consent() {
+    [ "$format" -lt 8 ] || trimtab set --target system '/system/consents/consent[user=admin]' '{"allow-effects": ["take-over", "overwrite"]}'
+}
+
 # What releases since format 2 store beside the transactions.
 add_records() {
     trimtab apply --yes -f "$here/input/workflow.yaml"
@@ -115,6 +120,7 @@ password=$(first_password "$work/server.log")
 printf %s "$password" > admin-password
 add_user
 echo "$password" | trimtab login --server $url --user admin
+add_consent
 cp -r "$here/input/net" "$work/net"
 (cd "$work" && "$JAVA_HOME/bin/jar" -xf "$release"/server/app/target/lib/rfc6991-ietf-inet-types-*.jar && cp META-INF/yang/*.yang net)
 trimtab models add "$work/net" --name net --version 1.0.0 --implement net

@@ -127,7 +127,7 @@ class StoredDeliveryTest {
                         .findFirst()
                         .orElseThrow();
 
-                server.send("POST", "/api/v1/transactions/" + created.required("transaction") + "/rollback", "");
+                server.send("POST", "/api/v1/transactions/" + created.required("transaction") + "/rollback?allow-effects=delete", "");
 
                 await().until(() -> subscribers.countDocuments() == 0);
             }
