@@ -171,7 +171,6 @@ it('adds a phone in eight clicks', async () => {
   await page.getByRole('heading', { name: 'Devices', level: 1 }).waitFor();
   await page.getByRole('link', { name: 'Connect a device' }).click();
   await page.getByLabel('Name of the device').click();
-  await page.keyboard.press('ControlOrMeta+A');
   await page.keyboard.insertText('new-phone');
   await page.getByRole('combobox', { name: 'Existing SIM card' }).click();
   await page.getByRole('option', { name: 'spare' }).click();

@@ -214,15 +214,19 @@ export class GuideForm {
     afterRenderEffect(() => this.form() && untracked(() => this.focusFirstGap()));
   }
 
-  /** A default with answers in it follows them, until somebody types something else. `{random}` stands for ten random letters. */
+  /**
+   * A default with answers in it follows them, until somebody types something else. `{random-NAME}` stands for ten random
+   * letters as soon as the question NAME has an answer, so the field is still empty for somebody who begins there.
+   */
   private followAnswers(): void {
     const random = Array.from({ length: 10 }, () => 'bcdfghjkmnpqrstvwxz'.charAt(Math.random() * 19)).join('');
     const suggested = new WeakMap<Asked, string>();
     effect(() => {
+      const randoms = Object.fromEntries(Object.entries(this.answers()).map(([name, answer]) => [`random-${name}`, answer && random]));
       for (const one of this.loaded.hasValue() ? this.loaded.value().prepared.asked : []) {
         if (!namesIn(one.question.default ?? '').length) continue;
         const [{ key, schema }, before] = [one.field, suggested.get(one) ?? ''];
-        const text = suggestion(one.question.default!, { random, ...this.answers() }, schema);
+        const text = suggestion(one.question.default!, { ...randoms, ...this.answers() }, schema);
         suggested.set(one, text);
         if (text !== before && this.given()[key] === before) untracked(() => this.form()!.text[key]().value.set(text));
       }
