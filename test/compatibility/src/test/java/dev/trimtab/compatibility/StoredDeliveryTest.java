@@ -86,7 +86,9 @@ class StoredDeliveryTest {
                 Relay _ = relay(19339, device.port())) {
             device.configure("office", "/net/vlan[id=860]", "{\"name\": \"cellar\", \"mtu\": 1400}");
             try (var server = new CurrentServer(folder)) {
-                awaitSync(server, "office", "in-sync");
+                awaitSync(
+                        server, "office",
+                        "drifted"); // it lacks the other VLANs, and its stored target has no drift policy
 
                 server.send("DELETE", "/guest-net/v1.0.x/acme-guest-net/guest-net/cellar", "");
 
@@ -127,7 +129,10 @@ class StoredDeliveryTest {
                         .findFirst()
                         .orElseThrow();
 
-                server.send("POST", "/api/v1/transactions/" + created.required("transaction") + "/rollback?allow-effects=delete", "");
+                server.send(
+                        "POST",
+                        "/api/v1/transactions/" + created.required("transaction") + "/rollback?allow-effects=delete",
+                        "");
 
                 await().until(() -> subscribers.countDocuments() == 0);
             }
