@@ -11,8 +11,8 @@ add_delivery() {
     password=$(first_password "$work/delivery.log")
     printf %s "$password" > delivery/admin-password
     echo "$password" | trimtab login --server "$url" --user admin
-    add_consent
     add_unrestored_target
+    add_consent
     trimtab models add "$work/net" --name net --version 1.0.0 --implement net
     trimtab models add "$here/input/old-net" --name net --version 0.9.0 --implement net
     trimtab models waive net 0.9.0 leafref:/net/alias --reason 'any alias will do'
