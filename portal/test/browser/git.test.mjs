@@ -1,11 +1,11 @@
 // A target that follows a repository.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, afterEach, before, it } from 'node:test';
-import { findings } from './accessibility.mjs';
+import { findings, look } from './accessibility.mjs';
 import { Portal } from './server.mjs';
 
 const REPOSITORY = '/system/v1.0.x/system/system/git/repository/main';
@@ -62,4 +62,42 @@ it('shows what is applied, and a jump that only goes to a branch', async () => {
   await page.getByText(/trimtab\/latch-.*-to-450/).waitFor();
   await page.getByText('so it only goes to a branch').waitFor();
   assert.deepEqual(await findings(page, width => portal.picture(page, `git ${width}`)), []);
+});
+
+it('asks in a dialog before a commit deletes something', async test => {
+  const [repository, data] = [REPOSITORY.replace('main', 'first'), '/aether/v2.1.x/unfollowed'];
+  const checkout = mkdtempSync(join(tmpdir(), 'trimtab-git-'));
+  const git = (...words) => execFileSync('git', ['-C', checkout, '-c', 'user.name=test', '-c', 'user.email=test@example.org', ...words]);
+  const classes = async () => JSON.stringify(await portal.request('GET', data));
+  mkdirSync(join(checkout, 'unfollowed/traffic-class'), { recursive: true });
+  writeFileSync(join(checkout, 'unfollowed/traffic-class/gold.yaml'), 'traffic-class-id: gold\nqci: 4\n');
+  git('init', '--quiet', '--initial-branch', 'main');
+  git('add', '.');
+  git('commit', '--quiet', '--message', 'Keep only gold');
+  await portal.request('POST', '/api/v1/targets', { name: 'unfollowed', model: 'aether', version: '2.1.0' });
+  await portal.request('PUT', `${data}/traffic-class/silver`, { qci: 5 });
+  await portal.request('PUT', repository, { url: checkout, target: ['unfollowed'], follow: { role: 'operator' } });
+  test.after(async () => {
+    await portal.request('DELETE', repository);
+    await portal.request('DELETE', '/api/v1/targets/unfollowed');
+    rmSync(checkout, { recursive: true });
+  });
+  await portal.request('POST', '/api/v1/repositories/first/sync', {});
+
+  const page = await portal.signedIn('git');
+  const dialog = page.getByRole('dialog', { name: 'Accept the effects' });
+  await page.getByText('waits for consent').waitFor();
+  await look(portal, page, 'a commit that waits');
+  await page.getByRole('button', { name: 'Review the effects' }).click();
+  await dialog.getByText(/silver/).waitFor();
+  await look(portal, page, 'the question for consent');
+  await dialog.getByRole('button', { name: 'Cancel' }).click();
+  await page.getByText('You have not accepted the effects').waitFor();
+  assert.match(await classes(), /silver/);
+
+  await page.getByRole('button', { name: 'Review the effects' }).click();
+  await dialog.getByRole('button', { name: 'Accept and go on' }).click();
+  await page.getByText('waits for consent').waitFor({ state: 'detached' });
+  assert.doesNotMatch(await classes(), /silver/);
+  for (const fault of portal.faults.splice(0)) assert.match(fault, /status of 409/);
 });
