@@ -29,7 +29,8 @@ import org.junit.jupiter.params.provider.CsvSource;
     "VERSION_0_5_0, FOLDER",
     "VERSION_0_6_0, FOLDER",
     "VERSION_0_7_0, FOLDER",
-    "VERSION_0_8_0, FOLDER"
+    "VERSION_0_8_0, FOLDER",
+    "FORMAT_8, FOLDER"
 })
 @SuppressWarnings("NullAway.Init") // open() sets the static fields
 @Needs("netconfd")
