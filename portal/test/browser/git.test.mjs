@@ -74,9 +74,10 @@ it('asks in a dialog before a commit deletes something', async test => {
   git('init', '--quiet', '--initial-branch', 'main');
   git('add', '.');
   git('commit', '--quiet', '--message', 'Keep only gold');
+  git('clone', '--quiet', '--bare', '.', 'bare.git');
   await portal.request('POST', '/api/v1/targets', { name: 'unfollowed', model: 'aether', version: '2.1.0' });
   await portal.request('PUT', `${data}/traffic-class/silver`, { qci: 5 });
-  await portal.request('PUT', repository, { url: checkout, target: ['unfollowed'], follow: { role: 'operator' } });
+  await portal.request('PUT', repository, { url: join(checkout, 'bare.git'), target: ['unfollowed'], follow: { role: 'operator' } });
   test.after(async () => {
     await portal.request('DELETE', repository);
     await portal.request('DELETE', '/api/v1/targets/unfollowed');
