@@ -125,8 +125,10 @@ cp -r "$here/input/net" "$work/net"
 (cd "$work" && "$JAVA_HOME/bin/jar" -xf "$release"/server/app/target/lib/rfc6991-ietf-inet-types-*.jar && cp META-INF/yang/*.yang net)
 trimtab models add "$work/net" --name net --version 1.0.0 --implement net
 trimtab set --target system '/system/targets/target[name=lab]' '{"model": "net", "version": "1.0.0"}'
+corrects=
+[ "$format" -lt 8 ] || corrects=', "drift": "correct"' # it was the default before
 trimtab set --target system '/system/targets/target[name=acme]' \
-    "{\"model\": \"aether\", \"version\": \"2.1.0\", \"connection\": {\"address\": \"$backend_host\", \"port\": 19400, \"tls\": false}}"
+    "{\"model\": \"aether\", \"version\": \"2.1.0\", \"connection\": {\"address\": \"$backend_host\", \"port\": 19400, \"tls\": false$corrects}}"
 trimtab set --target acme / "$(cat "$here/input/acme.json")" --wait 60 --comment 'the first slices'
 trimtab set --target lab /net '{"rule": [{"name": "z"}, {"name": "a"}], "note": "Grüße"}'
 [ "$format" != 1 ] || fill_log
