@@ -103,6 +103,8 @@ it("lets an enterprise's administrator begin a slice from a template, and connec
   const { password } = await portal.request('POST', '/api/v1/users', { name: 'erna', groups: ['enterprise-administrator@acme'] });
   const template = { 'display-name': 'For video', sst: '2', sd: '00000a', 'default-behavior': 'DENY-ALL', mbr: { uplink: '200000000' } };
   await portal.request('PUT', '/api/v1/targets/acme/data?path=/template[template-id=video]', template);
+  const pool = { dnn: 'internet', subnet: '10.77.0.0/24' }; // each slice needs addresses of its own
+  await portal.request('PUT', '/api/v1/targets/acme/data?path=/site[site-id=berlin]/ip-domain[ip-domain-id=for-cameras]', pool);
   const page = await portal.open('targets/acme/new?path=/site[site-id=berlin]/slice');
   await signIn(page, 'erna', password);
 
@@ -124,6 +126,8 @@ it("lets an enterprise's administrator begin a slice from a template, and connec
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('combobox', { name: 'Slice' }).click();
   await page.getByRole('option', { name: 'video' }).click();
+  await dialog.getByRole('combobox', { name: 'IP domain' }).click();
+  await page.getByRole('option', { name: 'for-cameras' }).click();
   await look(portal, page, 'a new group');
   await press(dialog, 'Add and choose');
   await dialog.waitFor({ state: 'detached' });
