@@ -22,7 +22,7 @@ export async function askConsent(injector: Injector, effects: Effect[]): Promise
       <button type="button" class="button main" (click)="dialog.close(true)">Accept and go on</button>
     </div>
   `,
-  styles: '.row { margin-top: 16px; }',
+  styles: '.row { padding-bottom: 20px; }',
   host: { class: 'dialog' },
 })
 export class ConsentDialog {
