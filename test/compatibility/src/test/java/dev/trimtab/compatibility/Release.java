@@ -43,7 +43,7 @@ enum Release {
     /** 0.8.0, likewise. */
     VERSION_0_8_0("2dab6fea", 9),
     /** On the way to 0.9.0. Its administrator has a standing consent. */
-    FORMAT_8("4ef93580", 10);
+    FORMAT_8("4e5a788b", 10);
 
     private static final int BLOCK_BYTES = 1 << 16;
 

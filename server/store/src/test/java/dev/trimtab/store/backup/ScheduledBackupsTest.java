@@ -49,7 +49,7 @@ class ScheduledBackupsTest {
     @BeforeEach
     void start() {
         service.start();
-        restart();
+        startOn(store);
     }
 
     @AfterEach
