@@ -142,7 +142,8 @@ public final class DeviceDriver implements Driver {
                                         ? Neighbours.reason(proxy)
                                         : "");
         greeted = answer.seen().session();
-        if (answer.check() instanceof Event.Check check && check.observed() instanceof Observed.Compared found) {
+        Event.Check check = answer.check();
+        if (check != null && check.observed() instanceof Observed.Compared found) {
             saver.greeted(found);
         }
         return answer;
