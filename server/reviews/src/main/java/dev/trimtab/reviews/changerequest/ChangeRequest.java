@@ -98,8 +98,7 @@ public record ChangeRequest(
     public record Decision(
             String by,
 
-            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
-            String account,
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String account,
 
             boolean approves,
             Instant time,
