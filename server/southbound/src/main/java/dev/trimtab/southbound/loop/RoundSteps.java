@@ -275,7 +275,8 @@ final class RoundSteps {
                     ? Objects.requireNonNullElse(doubt, Verdict.UNWRITTEN)
                     : Verdict.RECONNECTED;
         }
-        if (greeted.check() instanceof Event.Check first && first.observed() instanceof Observed.Compared found) {
+        Event.Check first = greeted.check();
+        if (first != null && first.observed() instanceof Observed.Compared found) {
             var _ = next.comparisons.refill(found);
         }
         session = new Session(session.number(), true, session.traits());
