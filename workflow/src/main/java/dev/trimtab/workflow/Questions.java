@@ -15,7 +15,7 @@ public final class Questions {
     /** Finds the workflow that a task runs. */
     @FunctionalInterface
     public interface Lookup {
-        /** @param version null for the newest */
+        /** Finds the newest version if none is given. */
         Optional<Definition> find(String name, @Nullable String version);
     }
 

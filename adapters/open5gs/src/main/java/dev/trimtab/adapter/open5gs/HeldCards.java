@@ -3,7 +3,8 @@ package dev.trimtab.adapter.open5gs;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.google.common.collect.Multimaps;
+import com.google.common.collect.LinkedListMultimap;
+import com.google.common.collect.Multimap;
 import dev.trimtab.adapter.kit.objects.ClientContext;
 import dev.trimtab.adapter.kit.objects.ConfigNode;
 import dev.trimtab.model.TargetId;
@@ -94,7 +95,9 @@ final class HeldCards {
                             .put("imsi", imsi));
             device.optionalText("sim-card").map(imsis::get).ifPresent(cards::remove);
         }
-        Multimaps.index(cards.keySet(), cards::get).asMap().forEach((card, own) -> {
+        Multimap<String, String> byCard = LinkedListMultimap.create();
+        cards.forEach((imsi, card) -> byCard.put(card, imsi));
+        byCard.asMap().forEach((card, own) -> {
             ObjectNode entry = state.withObjectProperty(USAGE)
                     .withArrayProperty("card-without-device")
                     .addObject()
