@@ -40,6 +40,9 @@ public final class SetExtension {
     /** Its value with UNAVAILABLE if nothing has failed, and the adapter is still at work on the Set. */
     public static final String REFUSAL_UNFINISHED = "unfinished";
 
+    /** The trailer with the code of an adapter's refusal, which is as the leaf {@code cause} of a system. */
+    public static final String CAUSE_TRAILER = "trimtab-cause";
+
     private SetExtension() {}
 
     public static Extension of(SetOptions options) {

@@ -35,6 +35,11 @@ public final class BackendRefusedException extends BackendException {
         this(Cause.CONFIGURATION, reason, isRepeated, Set.of());
     }
 
+    /** The same with a code. */
+    public BackendRefusedException(Cause code, String reason, boolean isRepeated) {
+        this(code, reason, isRepeated, Set.of());
+    }
+
     private BackendRefusedException(Cause code, String reason, boolean isRepeated, Set<Path> nodes) {
         super(reason, null);
         this.isRepeated = isRepeated;

@@ -8,6 +8,7 @@ import dev.trimtab.engine.failure.FailureException;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusException;
+import java.util.Locale;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,6 +18,9 @@ final class Statuses {
 
     private static final Metadata.Key<String> REFUSAL =
             Metadata.Key.of(SetExtension.REFUSAL_TRAILER, Metadata.ASCII_STRING_MARSHALLER);
+
+    private static final Metadata.Key<String> CAUSE =
+            Metadata.Key.of(SetExtension.CAUSE_TRAILER, Metadata.ASCII_STRING_MARSHALLER);
 
     private Statuses() {}
 
@@ -60,6 +64,7 @@ final class Statuses {
         return switch (failure) {
             case BackendRefusedException refused -> {
                 var trailers = new Metadata();
+                trailers.put(CAUSE, refused.code().name().toLowerCase(Locale.ROOT));
                 if (refused.isRepeated()) {
                     trailers.put(REFUSAL, SetExtension.REFUSAL_REPEATED);
                 }

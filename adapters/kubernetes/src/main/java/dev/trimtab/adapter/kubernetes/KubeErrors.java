@@ -26,7 +26,10 @@ final class KubeErrors {
                 failure.getStatus() == null ? null : failure.getStatus().getMessage();
         String words = server + " answered " + code + " to " + doing + (message == null ? "" : ": " + message);
         return switch (code) {
-            case 401 -> new BackendRefusedException(words + "; the token or certificate is wrong or has expired");
+            case 401 ->
+                new BackendRefusedException(
+                        BackendRefusedException.Cause.LOGIN,
+                        words + "; the token or certificate is wrong or has expired");
             case 404 -> new BackendRefusedException(words + "; the namespace or the kind's CRD may be missing");
             case 408, 409, 429 -> new BackendUnavailableException(words);
             default -> code >= 500 ? new BackendUnavailableException(words) : new BackendRefusedException(words);

@@ -26,6 +26,7 @@ import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.control.Backends;
+import dev.trimtab.southbound.state.Sync;
 import dev.trimtab.workflow.runtime.Instance;
 import dev.trimtab.workflow.runtime.Workflows;
 import java.time.Instant;
@@ -172,9 +173,9 @@ record RestoreReportResource(
                     for (TargetId target : targets) {
                         DataNode state = entries.getOrDefault(target.value(), DataNode.MISSING)
                                 .at("state");
-                        String sync = isFree ? state.text("sync") : "held";
-                        if (!sync.equals("in-sync")) {
-                            all.add(new RestoredBackendDto(target.value(), sync.isEmpty() ? "pending" : sync)
+                        Sync sync = isFree ? Sync.in(state) : Sync.HELD;
+                        if (sync != Sync.IN_SYNC) {
+                            all.add(new RestoredBackendDto(target.value(), sync.word())
                                     .withMessage(Dtos.nullIfEmpty(state.text("last-error")))
                                     .withDrift(all.size() < COMPARED_MAX ? drift.last(principal, target) : null));
                         }

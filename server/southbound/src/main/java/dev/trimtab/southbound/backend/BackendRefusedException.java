@@ -5,6 +5,7 @@ public final class BackendRefusedException extends Exception {
     private static final long serialVersionUID = 1;
 
     private final boolean isRepeated;
+    private final String code;
     private boolean isPartial;
 
     public BackendRefusedException(String reason) {
@@ -12,7 +13,12 @@ public final class BackendRefusedException extends Exception {
     }
 
     public BackendRefusedException(String reason, boolean isRepeated) {
+        this(reason, isRepeated, "");
+    }
+
+    public BackendRefusedException(String reason, boolean isRepeated, String code) {
         super(reason);
+        this.code = code;
         this.isRepeated = isRepeated;
     }
 
@@ -26,6 +32,11 @@ public final class BackendRefusedException extends Exception {
     /** Whether it was made by {@link #partial}. */
     public boolean isPartial() {
         return isPartial;
+    }
+
+    /** The code that an adapter has sent with its refusal; empty for none. */
+    public String code() {
+        return code;
     }
 
     /** Whether an adapter refuses only what it refused in the previous Set: its systems have all that is new since. */

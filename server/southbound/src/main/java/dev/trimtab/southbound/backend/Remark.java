@@ -2,17 +2,38 @@ package dev.trimtab.southbound.backend;
 
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
+import java.util.Locale;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Why a configured node, with everything below it, is not in effect as it is written: an entry of {@code trimtab-adapter:accounting}.
  *
  * @param path a list without keys stands for all its entries
- * @param status {@code refused}, {@code not-sent}, {@code differs} or {@code not-needed}
  * @param enforced what the system has instead; empty unless it differs
  */
-public record Remark(Path path, String status, String reason, String enforced, boolean awaitsAttach) {
-    public Remark(Path path, String status, String reason, String enforced) {
+public record Remark(Path path, Status status, String reason, String enforced, boolean awaitsAttach) {
+    /** What became of the node. */
+    public enum Status {
+        REFUSED,
+        NOT_SENT,
+        DIFFERS,
+        NOT_NEEDED;
+
+        /** A word that is not known is no evidence that the node was sent. */
+        public static Status of(String word) {
+            return Stream.of(values())
+                    .filter(one -> one.word().equals(word))
+                    .findFirst()
+                    .orElse(NOT_SENT);
+        }
+
+        public String word() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+    }
+
+    public Remark(Path path, Status status, String reason, String enforced) {
         this(path, status, reason, enforced, false);
     }
 

@@ -147,7 +147,7 @@ final class AdapterResults {
 
     private Stream<Remark> remarks() {
         return accounting.notInEffect().orElse(List.of()).stream()
-                .filter(remark -> !remark.status().equals("refused"));
+                .filter(remark -> remark.status() != Remark.Status.REFUSED);
     }
 
     /** The new remarks at nodes that no transaction of a Set has edited. Each of them may be the cause. */

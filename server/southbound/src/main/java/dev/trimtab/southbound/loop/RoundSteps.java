@@ -579,7 +579,7 @@ final class RoundSteps {
         }
         failures = 0;
         known = known.refused();
-        next.status.refused(refusal.reason());
+        next.status.refused(refusal);
         if (doubt != null && !doubt.equals(Verdict.UNWRITTEN)) {
             next.comparisons.request(
                     Watch.Due

@@ -4,11 +4,11 @@ import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.observe.Observed;
 import dev.trimtab.southbound.state.ShownState;
+import dev.trimtab.southbound.state.Sync;
 import dev.trimtab.southbound.state.SystemHealth;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -91,15 +91,20 @@ public record Status(
                 noEvents);
     }
 
-    /** The value of the leaf {@code sync}. */
-    public String sync() {
+    public Sync sync() {
         if (phase != Phase.REFUSED && systems.stream().anyMatch(SystemHealth::isAnother)) {
-            return "held";
+            return Sync.HELD;
         }
-        return phase == Phase.CONFIRMED ? confirmed() : phase.name().toLowerCase(Locale.ROOT);
+        return switch (phase) {
+            case PENDING -> Sync.PENDING;
+            case UNREACHABLE -> Sync.UNREACHABLE;
+            case HELD -> Sync.HELD;
+            case REFUSED -> Sync.REFUSED;
+            case CONFIRMED -> confirmed();
+        };
     }
 
-    private String confirmed() {
+    private Sync confirmed() {
         SystemHealth.Status worst = systems.stream()
                 .map(SystemHealth::status)
                 .max(Comparator.naturalOrder())
@@ -107,14 +112,13 @@ public record Status(
         return switch (worst) {
             case IN_SYNC, NOT_VERIFIED -> {
                 if (differs()) {
-                    yield "drifted";
+                    yield Sync.DRIFTED;
                 }
                 yield awaitsLateSet || doubt != null || worst == SystemHealth.Status.NOT_VERIFIED
-                        ? "not-verified"
-                        : revisions.isBehind() ? "pending" : "in-sync";
+                        ? Sync.NOT_VERIFIED
+                        : revisions.isBehind() ? Sync.PENDING : Sync.IN_SYNC;
             }
-            case WAITING -> "pending";
-            case REFUSED, UNREACHABLE -> worst.text();
+            case WAITING, REFUSED, UNREACHABLE -> worst.sync();
         };
     }
 

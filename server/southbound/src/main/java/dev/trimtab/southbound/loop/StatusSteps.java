@@ -112,8 +112,11 @@ final class StatusSteps {
         answered(Phase.CONFIRMED, shownDoubt());
     }
 
-    void refused(String reason) {
-        answered(Phase.REFUSED, new Unknown(Cause.OTHER, reason));
+    void refused(Refusal refusal) {
+        Cause cause = Cause.of(refusal.cause().code());
+        answered(
+                Phase.REFUSED,
+                new Unknown(cause == Cause.LOGIN || cause == Cause.ACCESS ? cause : Cause.OTHER, refusal.reason()));
     }
 
     /** The backend is still at work on a change. */

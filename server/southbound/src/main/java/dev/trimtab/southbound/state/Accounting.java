@@ -14,7 +14,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +25,6 @@ public final class Accounting {
     private static final Logger log = LoggerFactory.getLogger(Accounting.class);
     private static final ObjectMapper JSON = new ObjectMapper();
     public static final Path ACCOUNTING = Path.parse("/trimtab-adapter:accounting");
-    private static final Set<String> STATUSES = Set.of("refused", "not-sent", "differs", "not-needed");
 
     private final StateReport report;
     private volatile @Nullable Answer last;
@@ -112,10 +110,9 @@ public final class Accounting {
             json.forEach(inner -> collect(inner, remarks));
             return;
         }
-        String status = member(json, "status");
         remarks.add(new Remark(
                 Path.parse(member(json, "path")),
-                STATUSES.contains(status) ? status : "not-sent",
+                Remark.Status.of(member(json, "status")),
                 member(json, "reason"),
                 member(json, "enforced"),
                 Boolean.parseBoolean(member(json, "awaits-attach"))));

@@ -1,7 +1,9 @@
 package dev.trimtab.southbound.state;
 
+import dev.trimtab.core.read.DataNode;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** The code beside a backend's last error, for programs. */
 public enum Cause {
@@ -20,11 +22,27 @@ public enum Cause {
     ANOTHER,
     UNDONE_IMPORT,
     OBSERVED,
+    /** A system behind an adapter refuses the login. */
+    LOGIN,
+    /** The target's {@code adapter-access} does not allow a system. */
+    ACCESS,
     OTHER;
 
     /** Why a comparison has failed. A backend that limits its calls has answered. */
     public static Cause of(BackendUnavailableException failure) {
         return failure.isThrottled() ? UNCOMPARED : NO_ANSWER;
+    }
+
+    /** Reads the state of a target, of a backend or of a system. It is {@link #OTHER} without a known code. */
+    public static Cause in(DataNode state) {
+        return of(state.text("cause"));
+    }
+
+    public static Cause of(String word) {
+        return Stream.of(values())
+                .filter(one -> one.word().equals(word))
+                .findFirst()
+                .orElse(OTHER);
     }
 
     public String word() {

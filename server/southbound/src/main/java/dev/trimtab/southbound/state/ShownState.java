@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record ShownState(
         boolean isConnected,
-        String sync,
+        Sync sync,
         @Nullable Problem problem,
         @Nullable Revision intended,
         @Nullable Revision applied,

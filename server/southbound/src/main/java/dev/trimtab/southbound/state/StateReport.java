@@ -103,7 +103,7 @@ public final class StateReport {
     private static Map<String, Object> leaves(ShownState shown) {
         Map<String, Object> leaves = new HashMap<>();
         leaves.put("connection", shown.isConnected() ? "connected" : "connecting");
-        leaves.put("sync", shown.sync());
+        leaves.put("sync", shown.sync().word());
         Optional.ofNullable(shown.intended()).ifPresent(one -> leaves.put("intended-revision", one.toString()));
         Optional.ofNullable(shown.applied()).ifPresent(one -> leaves.put("applied-revision", one.toString()));
         Optional.ofNullable(shown.contact()).ifPresent(time -> leaves.put("last-contact", time.toString()));
@@ -221,9 +221,7 @@ public final class StateReport {
 
     /** Why a restart of the device would lose changes; empty if it would lose none of ours. */
     public synchronized Optional<UnsavedCause> unsavedCause() {
-        return Stream.of(UnsavedCause.values())
-                .filter(cause -> cause.word().equals(notes.get("unsaved-cause")))
-                .findFirst();
+        return UnsavedCause.of(notes.getOrDefault("unsaved-cause", ""));
     }
 
     /** Sets the time until which a rebooting device may be away, or removes it. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.core.port.alarm.Finding;
 import dev.trimtab.core.port.alarm.Severity;
+import dev.trimtab.core.read.DataNode;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -34,27 +35,37 @@ public record SystemHealth(
 
     /** The statuses are ordered from the best to the worst. */
     public enum Status {
-        IN_SYNC("in-sync"),
-        NOT_VERIFIED("not-verified"),
-        WAITING("waiting"),
-        UNREACHABLE("unreachable"),
-        REFUSED("refused");
+        IN_SYNC(Sync.IN_SYNC),
+        NOT_VERIFIED(Sync.NOT_VERIFIED),
+        WAITING(Sync.PENDING),
+        UNREACHABLE(Sync.UNREACHABLE),
+        REFUSED(Sync.REFUSED);
 
-        private final String text;
+        private final Sync sync;
 
-        Status(String text) {
-            this.text = text;
+        Status(Sync sync) {
+            this.sync = sync;
+        }
+
+        /** The best state that a backend with such a system can have. */
+        public Sync sync() {
+            return sync;
         }
 
         /** Returns the status as the model writes it. */
         public String text() {
-            return text;
+            return this == WAITING ? "waiting" : sync.word();
+        }
+
+        /** Reads the entry of a system in a target's state. */
+        public static Status in(DataNode system) {
+            return of(system.text("status"));
         }
 
         /** A word that is not known is nothing to rely on. */
         static Status of(String text) {
             for (Status status : values()) {
-                if (status.text.equals(text)) {
+                if (status.text().equals(text)) {
                     return status;
                 }
             }
@@ -82,7 +93,7 @@ public record SystemHealth(
 
     /** Whether another system answers in its place. */
     public boolean isAnother() {
-        return Cause.ANOTHER.word().equals(leaves.get("cause"));
+        return Cause.of(leaves.getOrDefault("cause", "")) == Cause.ANOTHER;
     }
 
     /** An adapter of its own process may say anything, and one wrong entry must not hide the system's status. */

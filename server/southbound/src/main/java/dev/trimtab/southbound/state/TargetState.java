@@ -16,19 +16,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * Publishes the status of one target's backends, under {@code /system/targets/target/state}. With named backends, each has an entry in
  * {@code backend}, and the fields beside that list show the worst one. Thread-safe.
  */
 public final class TargetState {
-    /** The values of {@code sync} as JSON, from the best to the worst. */
-    private static final List<String> SYNC = Stream.of(
-                    "in-sync", "not-verified", "pending", "drifted", "held", "unreachable", "refused")
-            .map(value -> '"' + value + '"')
-            .toList();
-
     /** The target shows these if any backend has them. */
     private static final List<String> OF_ANY = List.of(
             "partly-in-effect",
@@ -62,7 +55,7 @@ public final class TargetState {
         reports.add(List.of(
                 new Edit.Delete(state, "{}"),
                 new Edit.Put(state.child("connection"), "\"none\"", null),
-                new Edit.Put(state.child("sync"), "\"none\"", null)));
+                new Edit.Put(state.child("sync"), json(Sync.NONE), null)));
     }
 
     /** The target is gone. */
@@ -107,8 +100,8 @@ public final class TargetState {
     private void showWorst(List<Edit> edits) {
         Map<String, String> now = new HashMap<>(Collections.max(
                 fields.values(),
-                Comparator.comparingInt(one -> SYNC.indexOf(one.getOrDefault("sync", "\"pending\"")))));
-        now.putIfAbsent("sync", "\"pending\"");
+                Comparator.comparing(one -> Sync.of(one.getOrDefault("sync", "").replace("\"", "")))));
+        now.putIfAbsent("sync", json(Sync.PENDING));
         now.putIfAbsent("connection", "\"connecting\"");
         fields.values().forEach(one -> Maps.filterKeys(one, OF_ANY::contains).forEach(now::putIfAbsent));
         Map<String, String> before = shown;
@@ -123,5 +116,9 @@ public final class TargetState {
             }
         });
         shown = now;
+    }
+
+    private static String json(Sync sync) {
+        return '"' + sync.word() + '"';
     }
 }

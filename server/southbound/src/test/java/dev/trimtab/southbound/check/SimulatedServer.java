@@ -27,6 +27,7 @@ import dev.trimtab.southbound.observe.ImportPlan;
 import dev.trimtab.southbound.observe.MissingNodes;
 import dev.trimtab.southbound.observe.Observed;
 import dev.trimtab.southbound.plan.DevicePlanner;
+import dev.trimtab.southbound.state.Sync;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -98,7 +99,8 @@ final class SimulatedServer {
     }
 
     /** What the neighbour's device has while it answers; otherwise null. */
-    @Nullable Values otherDevice() {
+    @Nullable
+    Values otherDevice() {
         return away == null ? null : line.values();
     }
 
@@ -369,7 +371,7 @@ final class SimulatedServer {
         Status status = reader.state().status();
         // No comparison runs while a confirmed commit waits or a late Set may arrive, and the command says so.
         boolean isSkipped = reader.state().delivery().provisional() != null
-                || (status.sync().equals("drifted") && status.awaitsLateSet());
+                || (status.sync() == Sync.DRIFTED && status.awaitsLateSet());
         if (status.phase() == Status.Phase.UNREACHABLE
                 || line.isDead()
                 || isSkipped
@@ -378,8 +380,8 @@ final class SimulatedServer {
         }
         Observed.Unknown error = status.error();
         return new Told.State(
-                status.sync(),
-                status.sync().equals("drifted") ? "--adopt or --correct" : error == null ? "" : error.reason());
+                status.sync().word(),
+                status.sync() == Sync.DRIFTED ? "--adopt or --correct" : error == null ? "" : error.reason());
     }
 
     private boolean isHeld() {

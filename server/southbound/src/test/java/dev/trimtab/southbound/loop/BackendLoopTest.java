@@ -28,6 +28,7 @@ import dev.trimtab.southbound.plan.Restoration;
 import dev.trimtab.southbound.plan.Route;
 import dev.trimtab.southbound.records.ManagementPolicy;
 import dev.trimtab.southbound.records.SentRevisions;
+import dev.trimtab.southbound.state.Sync;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
@@ -102,11 +103,11 @@ class BackendLoopTest {
     void confirmationIsNotVerifiedUntilTheBackendIsComparedInItsSession() {
         confirm(write());
 
-        assertThat(state.status().sync()).isEqualTo("not-verified");
+        assertThat(state.status().sync()).isEqualTo(Sync.NOT_VERIFIED);
         step(new Event.ComparisonBegun(snapshot(2), 1));
         step(new Event.Compared(
                 snapshot(2), Event.Check.of(Observed.Compared.of(List.of(), List.of(), List.of(), false)), ADAPTER));
-        assertThat(state.status().sync()).isEqualTo("in-sync");
+        assertThat(state.status().sync()).isEqualTo(Sync.IN_SYNC);
     }
 
     @Test
@@ -119,7 +120,7 @@ class BackendLoopTest {
         step(new Event.Compared(
                 snapshot(2), Event.Check.of(Observed.Compared.of(List.of(), List.of(), List.of(), false)), ADAPTER));
 
-        assertThat(state.status().sync()).isEqualTo("not-verified");
+        assertThat(state.status().sync()).isEqualTo(Sync.NOT_VERIFIED);
     }
 
     @Test

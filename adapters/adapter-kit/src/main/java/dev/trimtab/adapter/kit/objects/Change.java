@@ -241,8 +241,11 @@ final class Change {
                 .allMatch(failure -> failure instanceof BackendUnavailableException e && e.isUnfinished())) {
             return BackendUnavailableException.unfinished(reasons);
         }
-        return failures.values().stream().anyMatch(BackendRefusedException.class::isInstance)
-                ? new BackendRefusedException(reasons)
-                : new BackendUnavailableException(reasons);
+        return failures.values().stream()
+                .filter(BackendRefusedException.class::isInstance)
+                .map(refusal -> ((BackendRefusedException) refusal).code())
+                .max(Comparator.naturalOrder())
+                .<BackendException>map(code -> new BackendRefusedException(code, reasons))
+                .orElseGet(() -> new BackendUnavailableException(reasons));
     }
 }

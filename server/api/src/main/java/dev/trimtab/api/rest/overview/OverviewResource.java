@@ -19,6 +19,7 @@ import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.queries.list.NaturalOrder;
+import dev.trimtab.southbound.state.Sync;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -32,7 +33,7 @@ import java.util.stream.Collectors;
 /** How all targets are, in an answer whose size does not depend on their number: {@code /api/v1/overview}. */
 public record OverviewResource(ReadService reads, Hints hints) {
     private static final int SHOWN_MAX = 8;
-    private static final Set<String> QUIET = Set.of("in-sync", "none");
+    private static final Set<String> QUIET = Set.of(Sync.IN_SYNC.word(), Sync.NONE.word());
 
     public OverviewDto get(Call<?> call) {
         Principal principal = call.principal();
@@ -60,7 +61,7 @@ public record OverviewResource(ReadService reads, Hints hints) {
         Map<String, String> syncs = leaf(system, target, "state/sync");
         leaf(system, target, "state/partly-in-effect").forEach((name, isPartly) -> {
             if (isPartly.equals("true")) {
-                syncs.replace(name, "in-sync", "partly-in-effect");
+                syncs.replace(name, Sync.IN_SYNC.word(), "partly-in-effect");
             }
         });
         return syncs;

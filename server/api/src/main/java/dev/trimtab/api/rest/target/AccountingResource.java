@@ -28,8 +28,8 @@ public record AccountingResource(ReadService reads, Backends backends) {
         Optional<List<Remark>> remarks = backends.remarks(call.target());
         List<RemarkDto> shown = remarks.orElse(List.of()).stream()
                 .filter(one -> one.concerns(at) && isShown(one, at, target))
-                .map(one ->
-                        new RemarkDto(one.path().toString(), one.status(), one.reason(), nullIfEmpty(one.enforced())))
+                .map(one -> new RemarkDto(
+                        one.path().toString(), one.status().word(), one.reason(), nullIfEmpty(one.enforced())))
                 .toList();
         return new AccountingDto(remarks.isPresent(), shown);
     }

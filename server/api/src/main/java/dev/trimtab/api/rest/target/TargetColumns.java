@@ -12,20 +12,25 @@ import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.state.Sync;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** What the list of targets is filtered and sorted by, as one principal sees it. Reads only what is asked for. For one request. */
 final class TargetColumns {
     static final List<String> NAMES = List.of("name", "address", "model", "sync", "ports-down", "drift", "alarms");
 
-    /** The values of {@code state/sync}, the worst last. */
-    static final List<String> SYNC =
-            List.of("none", "in-sync", "not-verified", "pending", "drifted", "unreachable", "refused", "held");
+    /** The values of {@code state/sync}, the worst last. A held backend comes last, since only a person ends that. */
+    static final List<String> SYNC = Stream.of(Sync.values())
+            .sorted(Comparator.comparing(one -> one == Sync.HELD))
+            .map(Sync::word)
+            .toList();
 
     private final Hints hints;
     private final Optional<VisibleTarget> system;

@@ -26,6 +26,7 @@ import dev.trimtab.engine.schema.Content;
 import dev.trimtab.engine.schema.Match;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.state.Sync;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
@@ -166,13 +167,13 @@ public record TargetResource(Configurations configurations, ReadService reads, F
                     .flatMap(behind -> Stream.of(behind, state))
                     .filter(TargetResource::isInSync)
                     .toList()
-                    .forEach(one -> ((ObjectNode) one).put("sync", "pending"));
+                    .forEach(one -> ((ObjectNode) one).put("sync", Sync.PENDING.word()));
             return state;
         });
     }
 
     private static boolean isInSync(JsonNode state) {
-        return state.path("sync").asText().equals("in-sync");
+        return Sync.of(state.path("sync").asText()) == Sync.IN_SYNC;
     }
 
     private static void addSettings(VisibleTarget system, Path entry, ObjectNode json) {

@@ -17,6 +17,8 @@ import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.state.Cause;
+import dev.trimtab.southbound.state.Sync;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -88,8 +90,8 @@ final class Directory {
     VisibleTarget fresh(VisibleTarget target) {
         TargetSnapshot stored = target.view().snapshot();
         var system = new VisibleTarget(kernel.targets().require(TargetId.SYSTEM), Visibility.ALL);
-        return hasState(system, stored.target(), "sync", "unreachable")
-                        || hasState(system, stored.target(), "cause", "no-answer")
+        return hasState(system, stored.target(), "sync", Sync.UNREACHABLE.word())
+                        || hasState(system, stored.target(), "cause", Cause.NO_ANSWER.word())
                 ? new VisibleTarget(TargetView.of(stored), target.visibility())
                 : target;
     }

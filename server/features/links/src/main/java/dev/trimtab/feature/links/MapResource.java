@@ -21,6 +21,7 @@ import dev.trimtab.core.target.Selector;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.state.Sync;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -108,7 +109,7 @@ final class MapResource {
     }
 
     private boolean hasDrifted(TargetId target) {
-        return system.stream().anyMatch(one -> Directory.hasState(one, target, "sync", "drifted"));
+        return system.stream().anyMatch(one -> Directory.hasState(one, target, "sync", Sync.DRIFTED.word()));
     }
 
     LinkMapDto map() {

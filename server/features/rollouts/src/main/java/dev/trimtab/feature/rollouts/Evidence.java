@@ -13,6 +13,7 @@ import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.state.Cause;
 import dev.trimtab.southbound.state.StateReport;
+import dev.trimtab.southbound.state.Sync;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -173,9 +174,9 @@ final class Evidence {
         Revision undone = cancelled.get(target);
         TargetResult answer = lastAnswer(target);
         DataNode state = entries.getOrDefault(target.value(), DataNode.MISSING).at("state");
-        String sync = state.text("sync");
+        Sync sync = Sync.in(state);
         if (answer != null && (answer.wasRefused() || answer.status() == TargetResult.Status.DIFFERS)) {
-            boolean isCorrected = sync.equals("in-sync")
+            boolean isCorrected = sync == Sync.IN_SYNC
                     && state.text("applied-revision").equals(answer.revision().toString())
                     && !answer.wasRefused();
             return isCorrected
@@ -186,11 +187,11 @@ final class Evidence {
         boolean isConfirmed = undone == null ? answer != null || !latest.containsKey(target) : applied > undone.value();
         boolean isUnverified = answer != null && answer.status() == TargetResult.Status.NOT_VERIFIED && !trustsAdapters;
         boolean isOwed = isUnverified && owesEvidence(target);
-        if (sync.equals("held")) {
+        if (sync == Sync.HELD) {
             return new Report("unknown", "its backend is held", isConfirmed && !isOwed);
         }
         boolean isConnected = state.text("connection").equals("connected");
-        if (sync.equals("unreachable") || !isConnected || state.text("cause").equals(Cause.NO_ANSWER.word())) {
+        if (sync == Sync.UNREACHABLE || !isConnected || Cause.in(state) == Cause.NO_ANSWER) {
             String reason = isConnected
                     ? "it is connected, and a read or write has failed; 'trimtab targets " + target + "' says why"
                     : "not connected";
@@ -198,9 +199,9 @@ final class Evidence {
         }
         boolean isVerifiedSince = answer != null
                 && applied >= answer.revision().value()
-                && (sync.equals("in-sync") || state.text("cause").equals(Cause.NOT_SHOWN.word()));
+                && (sync == Sync.IN_SYNC || Cause.in(state) == Cause.NOT_SHOWN);
         if (answer != null && isUnverified) {
-            if (isOwed && !sync.equals("in-sync") && answer.message().contains(StateReport.NOT_SHOWN)) {
+            if (isOwed && sync != Sync.IN_SYNC && answer.message().contains(StateReport.NOT_SHOWN)) {
                 return new Report("failed", DIFFERS + answer.message(), false);
             }
             if (!isVerifiedSince) {

@@ -7,9 +7,12 @@ import dev.trimtab.engine.schema.Content;
 import dev.trimtab.instruments.metrics.Samples;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.queries.past.PastService;
+import dev.trimtab.southbound.state.Sync;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** How each backend stands, as {@code /system/targets/target/state} shows it. */
@@ -17,12 +20,11 @@ public record BackendMetrics(Targets targets, PastService past) implements Consu
     /** Most backends with series of their own. Those that are not in sync come first. */
     private static final int LABELLED_MAX = 10_000;
 
-    private static final List<String> STATES =
-            List.of("in-sync", "not-verified", "pending", "drifted", "held", "unreachable", "refused");
+    private static final Set<Sync> STATES = EnumSet.complementOf(EnumSet.of(Sync.NONE));
 
-    private record Backend(String target, String name, boolean isUp, String sync, long behind) {
+    private record Backend(String target, String name, boolean isUp, Sync sync, long behind) {
         boolean isInSync() {
-            return sync.equals("in-sync");
+            return sync == Sync.IN_SYNC;
         }
     }
 
@@ -31,7 +33,7 @@ public record BackendMetrics(Targets targets, PastService past) implements Consu
         List<Backend> all = backends();
         Samples.Family total = samples.gauge("backends", "Backends by their state", "sync");
         STATES.forEach(state ->
-                total.add(all.stream().filter(one -> one.sync().equals(state)).count(), state));
+                total.add(all.stream().filter(one -> one.sync() == state).count(), state.word()));
         Samples.Family up = samples.gauge("backend_up", "1 if the backend is connected", "target", "backend");
         Samples.Family inSync = samples.gauge(
                 "backend_in_sync", "1 if the backend has confirmed the configuration", "target", "backend");
@@ -51,7 +53,7 @@ public record BackendMetrics(Targets targets, PastService past) implements Consu
                     inSync.add(one.isInSync() ? 1 : 0, one.target(), one.name());
                     behind.add(one.behind(), one.target(), one.name());
                     if (!one.isInSync()) {
-                        problem.add(1, one.target(), one.name(), one.sync());
+                        problem.add(1, one.target(), one.name(), one.sync().word());
                     }
                 });
     }
@@ -64,7 +66,7 @@ public record BackendMetrics(Targets targets, PastService past) implements Consu
             DataNode state = entry.at("state");
             List<DataNode> named = state.entries("backend");
             named.forEach(backend -> all.add(backend(target, backend.text("name"), backend)));
-            if (named.isEmpty() && STATES.contains(state.text("sync"))) {
+            if (named.isEmpty() && state.at("sync").exists() && STATES.contains(Sync.in(state))) {
                 all.add(backend(target, BackendId.DEFAULT, state));
             }
         }
@@ -76,7 +78,7 @@ public record BackendMetrics(Targets targets, PastService past) implements Consu
                 target,
                 name,
                 state.text("connection").equals("connected"),
-                state.text("sync").isEmpty() ? "pending" : state.text("sync"),
+                Sync.in(state),
                 Math.max(
                         0,
                         past.revisions(new TargetId(target))

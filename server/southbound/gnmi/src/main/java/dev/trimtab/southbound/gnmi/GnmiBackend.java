@@ -48,6 +48,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -74,6 +75,8 @@ final class GnmiBackend implements Backend {
 
     private static final Metadata.Key<String> REFUSAL =
             Metadata.Key.of(SetExtension.REFUSAL_TRAILER, Metadata.ASCII_STRING_MARSHALLER);
+    private static final Metadata.Key<String> CAUSE =
+            Metadata.Key.of(SetExtension.CAUSE_TRAILER, Metadata.ASCII_STRING_MARSHALLER);
 
     private static final String ENDED = "the connection has ended before its answer";
 
@@ -618,17 +621,19 @@ final class GnmiBackend implements Backend {
                 && !TOO_LARGE.matcher(String.valueOf(status.getDescription())).find();
     }
 
-    private static boolean isRepeated(@Nullable Metadata trailers) {
-        return trailers != null && SetExtension.REFUSAL_REPEATED.equals(trailers.get(REFUSAL));
+    private static BackendRefusedException refusal(String reason, Metadata trailers) {
+        return new BackendRefusedException(
+                reason,
+                SetExtension.REFUSAL_REPEATED.equals(trailers.get(REFUSAL)),
+                Objects.requireNonNullElse(trailers.get(CAUSE), ""));
     }
 
     /** Throws what the status means to the reconciler: refused for good, or to be tried again. */
     static BackendUnavailableException translated(StatusRuntimeException e) throws BackendRefusedException {
         Status status = e.getStatus();
         String reason = StatusReason.of(status);
-        Metadata trailers = e.getTrailers();
+        Metadata trailers = Objects.requireNonNullElseGet(e.getTrailers(), Metadata::new);
         if (status.getCode() == Status.Code.UNAVAILABLE
-                && trailers != null
                 && SetExtension.REFUSAL_UNFINISHED.equals(trailers.get(REFUSAL))) {
             return BackendUnavailableException.unfinished(reason);
         }
@@ -644,7 +649,7 @@ final class GnmiBackend implements Backend {
                     FAILED_PRECONDITION,
                     ABORTED,
                     OUT_OF_RANGE,
-                    UNIMPLEMENTED -> throw new BackendRefusedException(reason, isRepeated(trailers));
+                    UNIMPLEMENTED -> throw refusal(reason, trailers);
             case UNAUTHENTICATED ->
                 new BackendUnavailableException("the backend does not accept the server's credentials: " + reason);
             case UNKNOWN -> {

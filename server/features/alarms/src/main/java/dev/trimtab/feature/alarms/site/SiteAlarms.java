@@ -14,6 +14,7 @@ import dev.trimtab.engine.schema.Content;
 import dev.trimtab.feature.alarms.source.BackendAlarms;
 import dev.trimtab.feature.alarms.source.ProxyAlarms;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.state.SystemHealth;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Duration;
@@ -177,11 +178,11 @@ public record SiteAlarms(Targets targets, ProbeAlarms probes) implements AlarmSo
         Optional<Boolean> answers(String url) {
             Optional<Boolean> answers = Optional.empty();
             for (DataNode system : systemsAt(url)) {
-                String status = system.text("status");
-                if (status.equals("unreachable")) {
+                SystemHealth.Status status = SystemHealth.Status.in(system);
+                if (status == SystemHealth.Status.UNREACHABLE) {
                     effects.add(AlarmType.BACKEND_UNREACHABLE.at(Resource.of(site.target()), system.text("name")));
                     answers = answers.or(() -> Optional.of(false));
-                } else if (status.equals("in-sync") || status.equals("refused")) {
+                } else if (status == SystemHealth.Status.IN_SYNC || status == SystemHealth.Status.REFUSED) {
                     answers = Optional.of(true);
                 }
             }

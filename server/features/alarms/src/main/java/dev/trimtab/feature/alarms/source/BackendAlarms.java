@@ -20,10 +20,13 @@ import dev.trimtab.engine.schema.Content;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.proxy.ProxyList;
 import dev.trimtab.southbound.state.Cause;
+import dev.trimtab.southbound.state.Sync;
+import dev.trimtab.southbound.state.SystemHealth;
 import dev.trimtab.southbound.state.UnsavedCause;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -66,13 +69,6 @@ public final class BackendAlarms implements AlarmSource {
     /** A system that has no URL, such as {@code fleet-manager:main}. */
     private static final Pattern KIND_AND_NAME = Pattern.compile("([a-z-]+):([^/]+)");
 
-    /** How adapters word a refused login. */
-    private static final Pattern LOGIN =
-            Pattern.compile("(refused with|answered) 401\\b|wants another login|does not accept the token");
-
-    private static final String BLOCKED = "is blocked by Trimtab's allow-list";
-    private static final String NO_LOGIN = "refuses the login";
-
     private final Targets targets;
     private final InstantSource clock;
     private final Instant started;
@@ -97,12 +93,11 @@ public final class BackendAlarms implements AlarmSource {
     }
 
     private static boolean isSettled(DataNode state) {
-        String cause = state.text("cause");
-        return state.text("sync").equals("in-sync")
-                || (state.text("sync").equals("not-verified")
-                        && (cause.isEmpty()
-                                || cause.equals(Cause.UNREADABLE.word())
-                                || cause.equals(Cause.NOT_SHOWN.word())));
+        Sync sync = Sync.in(state);
+        return sync == Sync.IN_SYNC
+                || (sync == Sync.NOT_VERIFIED
+                        && (!state.at("cause").exists()
+                                || Set.of(Cause.UNREADABLE, Cause.NOT_SHOWN).contains(Cause.in(state))));
     }
 
     @Override
@@ -226,11 +221,11 @@ public final class BackendAlarms implements AlarmSource {
             Unknown unknown,
             ProxyAlarms proxies) {
         void check() {
-            String sync = state.text("sync");
+            Sync sync = Sync.in(state);
             boolean isConnected = state.text("connection").equals("connected");
-            Set<String> ofSystems = new HashSet<>();
+            Set<Sync> ofSystems = EnumSet.noneOf(Sync.class);
             unknown.told.add(name);
-            if (sync.equals("pending")
+            if ((sync == Sync.PENDING && state.at("sync").exists())
                     || (unknown.isStarting && !state.at("system").exists())) {
                 unknown.isUnsettled = true;
             }
@@ -240,7 +235,7 @@ public final class BackendAlarms implements AlarmSource {
                 unknown.isUnconnected = true;
             }
 
-            if (state.at("set-aside").exists() && !sync.equals("refused")) {
+            if (state.at("set-aside").exists() && sync != Sync.REFUSED) {
                 findings.raise(finding(
                         AlarmType.BACKEND_REFUSED,
                         Severity.MAJOR,
@@ -252,12 +247,12 @@ public final class BackendAlarms implements AlarmSource {
             state.entries("overwritten").forEach(this::overwritten);
             String error = state.text("last-error");
             switch (sync) {
-                case "unreachable" -> {
+                case UNREACHABLE -> {
                     if (!ofSystems.contains(sync)) {
                         // Without a reason, the first attempt to connect is still under way.
                         Duration delay = error.isEmpty()
                                 ? STARTING
-                                : isConnected && ofSystems.contains("waiting") ? SYSTEM_NAMED : Duration.ZERO;
+                                : isConnected && ofSystems.contains(Sync.PENDING) ? SYSTEM_NAMED : Duration.ZERO;
                         raiseUnreachable(unreachable(isConnected, error).after(delay));
                     }
                     add(unknown.lasting, name, EXCHANGED, AlarmType.BACKEND_DRIFTED, NOT_VERIFIED);
@@ -269,15 +264,16 @@ public final class BackendAlarms implements AlarmSource {
                                 AlarmType.BACKEND_UNREACHABLE.at(Resource.of(target)));
                     }
                 }
-                case "refused" -> {
+                case REFUSED -> {
                     if (!ofSystems.contains(sync)) {
-                        findings.raise(finding(AlarmType.BACKEND_REFUSED, Severity.MAJOR, refusal(error), error));
+                        findings.raise(
+                                finding(AlarmType.BACKEND_REFUSED, Severity.MAJOR, refusal(Cause.in(state)), error));
                     }
                 }
-                case "drifted" -> drifted(state.at("drift"));
-                case "not-verified" -> {
+                case DRIFTED -> drifted(state.at("drift"));
+                case NOT_VERIFIED -> {
                     if (!isSettled(state)) {
-                        if (state.text("cause").equals(Cause.NO_ANSWER.word())) {
+                        if (Cause.in(state) == Cause.NO_ANSWER) {
                             raiseUnreachable(unreachable(isConnected, error).after(DOUBT));
                         } else {
                             findings.raise(
@@ -287,15 +283,15 @@ public final class BackendAlarms implements AlarmSource {
                         add(unknown.passing, name, AlarmType.BACKEND_DRIFTED);
                     }
                 }
-                case "held" -> {
-                    if (state.text("cause").equals(Cause.ANOTHER.word())) {
+                case HELD -> {
+                    if (Cause.in(state) == Cause.ANOTHER) {
                         findings.raise(finding(EXCHANGED, Severity.CRITICAL, "gets no changes", error));
-                    } else if (!ofSystems.contains(Cause.ANOTHER.word())) {
+                    } else if (!ofSystems.contains(Sync.HELD)) {
                         findings.raise(finding(AlarmType.BACKEND_DRIFTED, Severity.MAJOR, "gets no changes", error));
                     }
                 }
-                case "in-sync" -> {}
-                default -> {
+                case IN_SYNC -> {}
+                case PENDING, NONE -> {
                     pending(isConnected);
                     if (ofSystems.isEmpty()) { // a new connection is no evidence that it works
                         add(unknown.passing, name, AlarmType.BACKEND_UNREACHABLE);
@@ -355,11 +351,11 @@ public final class BackendAlarms implements AlarmSource {
         }
 
         private void checkSaved(boolean isConnected) {
-            String cause = state.text("unsaved-cause");
-            if (cause.equals(UnsavedCause.FAILED.word()) || cause.equals(UnsavedCause.WITHHELD.word())) {
+            UnsavedCause cause = UnsavedCause.in(state).orElse(null);
+            if (cause == UnsavedCause.FAILED || cause == UnsavedCause.WITHHELD) {
                 findings.raise(
                         finding(NOT_SAVED, Severity.MINOR, "would lose changes at a restart", state.text("unsaved")));
-            } else if (!isConnected || cause.equals(UnsavedCause.WAITING.word())) {
+            } else if (!isConnected || cause == UnsavedCause.WAITING) {
                 add(unknown.lasting, name, NOT_SAVED);
             }
         }
@@ -394,25 +390,27 @@ public final class BackendAlarms implements AlarmSource {
             }
         }
 
-        /** Gives its status, or the cause {@code another}. */
-        private String check(DataNode system) {
-            String status =
-                    system.text("cause").equals(Cause.ANOTHER.word()) ? Cause.ANOTHER.word() : system.text("status");
+        /** Returns what a system makes of its backend's state. */
+        private Sync check(DataNode system) {
+            Sync status = Cause.in(system) == Cause.ANOTHER
+                    ? Sync.HELD
+                    : SystemHealth.Status.in(system).sync();
             String id = system.text("name");
             String subject = title(id) + " of " + target;
             unknown.told.add(id);
             switch (status) {
-                case "unreachable" ->
+                case UNREACHABLE ->
                     raiseUnreachable(ofSystem(AlarmType.BACKEND_UNREACHABLE, id, subject + " is unavailable", system));
-                case "refused" ->
-                    findings.raise(ofSystem(AlarmType.BACKEND_REFUSED, id, subject + " " + refusal(system), system));
-                case "another" ->
+                case REFUSED ->
+                    findings.raise(
+                            ofSystem(AlarmType.BACKEND_REFUSED, id, subject + " " + refusal(Cause.in(system)), system));
+                case HELD ->
                     findings.raise(new Finding(
                                     EXCHANGED.at(Resource.of(target), id),
                                     Severity.CRITICAL,
                                     because("A system of " + target + " gets no changes", system.text("reason")))
                             .mendedAt(page()));
-                case "waiting" -> add(unknown.passing, id, AlarmType.BACKEND_UNREACHABLE, AlarmType.BACKEND_REFUSED);
+                case PENDING -> add(unknown.passing, id, AlarmType.BACKEND_UNREACHABLE, AlarmType.BACKEND_REFUSED);
                 default -> {}
             }
             if (system.at("left-behind").exists()) {
@@ -422,7 +420,7 @@ public final class BackendAlarms implements AlarmSource {
                                 subject + " has objects of Trimtab that the configuration lacks")
                         .mendedAt(page()));
             }
-            if (status.equals("waiting")) {
+            if (status == Sync.PENDING) {
                 unknown.untoldFaults.add(id);
             }
             for (DataNode alarm : system.entries("alarm")) {
@@ -470,20 +468,13 @@ public final class BackendAlarms implements AlarmSource {
         }
     }
 
-    private static String refusal(DataNode system) {
-        return switch (system.text("cause")) {
-            case "access" -> BLOCKED;
-            case "login" -> NO_LOGIN;
-            default -> refusal(system.text("reason"));
+    /** Words the refusal of a backend, or of a system. */
+    static String refusal(Cause cause) {
+        return switch (cause) {
+            case ACCESS -> "is blocked by Trimtab's allow-list";
+            case LOGIN -> "refuses the login";
+            default -> "refuses the configuration";
         };
-    }
-
-    /** For an adapter that gives no code. */
-    static String refusal(String reason) {
-        if (reason.contains("the target's adapter-access/")) {
-            return BLOCKED;
-        }
-        return LOGIN.matcher(reason).find() ? NO_LOGIN : "refuses the configuration";
     }
 
     static String page(TargetId target) {

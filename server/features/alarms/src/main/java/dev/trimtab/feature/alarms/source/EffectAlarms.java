@@ -17,6 +17,7 @@ import dev.trimtab.model.PathElement;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.backend.Remark;
 import dev.trimtab.southbound.control.Backends;
+import dev.trimtab.southbound.state.Sync;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -115,15 +116,14 @@ public final class EffectAlarms implements AlarmSource {
     /** What is refused has an alarm of its own. A reason names no values, and so tells no reader too much. */
     private Map<AlarmType, List<Remark>> remarks(TargetId target) {
         return backends.notInEffect(target).orElse(List.of()).stream()
-                .filter(one -> !one.status().equals("refused") && !isReported(target, one))
+                .filter(one -> one.status() != Remark.Status.REFUSED && !isReported(target, one))
                 .collect(Collectors.groupingBy(one -> one.awaitsAttach() ? AWAITS_ATTACH : NOT_IN_EFFECT));
     }
 
     private boolean isUnknown(TargetId target) {
         return !targets.backends(target).isEmpty()
                 && backends.notInEffect(target).isEmpty()
-                && Set.of("", "pending", "unreachable")
-                        .contains(BackendAlarms.status(targets, target).text("sync"));
+                && Set.of(Sync.PENDING, Sync.UNREACHABLE).contains(Sync.in(BackendAlarms.status(targets, target)));
     }
 
     private static Finding finding(AlarmType type, TargetId target, List<Remark> remarks) {

@@ -6,6 +6,7 @@ import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.log.TargetResult;
+import dev.trimtab.core.read.DataNode;
 import dev.trimtab.core.target.catalog.TargetOperations;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.engine.schema.Instance;
@@ -13,6 +14,7 @@ import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.driver.SetAsideRecord;
 import dev.trimtab.southbound.records.PriorValues;
+import dev.trimtab.southbound.state.Sync;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -73,11 +75,14 @@ final class BackendSync {
     }
 
     private Standing standing(NormalizedNode node) {
-        Status sync = child(node, "sync")
-                .map(leaf -> leaf.body().toString())
-                .filter(word -> !word.equals("none") && !word.equals("held"))
-                .map(Status::of)
-                .orElse(Status.PENDING);
+        Status sync = switch (Sync.in(new DataNode(node))) {
+            case IN_SYNC -> Status.IN_SYNC;
+            case NOT_VERIFIED -> Status.NOT_VERIFIED;
+            case DRIFTED -> Status.DRIFTED;
+            case UNREACHABLE -> Status.UNREACHABLE;
+            case REFUSED -> Status.REFUSED;
+            case NONE, PENDING, HELD -> Status.PENDING;
+        };
         if (sync.isSettled()) {
             return new Standing(sync, Math.min(applied(node), delivered()));
         }
