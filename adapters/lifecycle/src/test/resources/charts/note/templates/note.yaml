@@ -14,6 +14,13 @@ spec:
     metadata: {labels: {app: {{ .Release.Name }}}}
     spec: {containers: [{name: web, image: none}]}
 {{- end }}
+{{- if .Values.volume }}
+---
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: data}
+spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+{{- end }}
 {{- if .Values.hook }}
 ---
 # No controller runs Jobs in the tests, so this hook never ends.

@@ -138,8 +138,21 @@ public final class KubeClient implements AutoCloseable {
     /** Changes some labels of an object, and nothing else. A null value removes its label. */
     public void label(KubeKind kind, String namespace, String name, Map<String, @Nullable String> labels)
             throws BackendException {
+        mark(kind, namespace, name, labels, Map.of());
+    }
+
+    /** As {@link #label}, and also changes some annotations. */
+    public void mark(
+            KubeKind kind,
+            String namespace,
+            String name,
+            Map<String, @Nullable String> labels,
+            Map<String, @Nullable String> annotations)
+            throws BackendException {
         ObjectNode patch = JSON.createObjectNode();
-        labels.forEach(patch.putObject("metadata").putObject("labels")::put);
+        labels.forEach((key, value) -> patch.withObject("/metadata/labels").put(key, value));
+        annotations.forEach(
+                (key, value) -> patch.withObject("/metadata/annotations").put(key, value));
         call(
                 "labelling " + kind.kind() + " '" + name + "'",
                 () -> in(kind, namespace)

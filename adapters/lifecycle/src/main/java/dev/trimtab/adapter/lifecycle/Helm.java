@@ -8,7 +8,6 @@ import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.Fence;
 import dev.trimtab.adapter.kubernetes.KubeClient;
 import dev.trimtab.adapter.kubernetes.KubeConnection;
-import dev.trimtab.adapter.kubernetes.KubeKind;
 import dev.trimtab.document.KubernetesYaml;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,9 +33,6 @@ final class Helm {
     private static final Duration PULL_TIMEOUT = Duration.ofMinutes(2);
     /** How long all clusters are given the error of one pull. */
     private static final Duration PULL_PAUSE = Duration.ofSeconds(5);
-
-    private static final KubeKind CRD =
-            new KubeKind("apiextensions.k8s.io/v1", "CustomResourceDefinition", "customresourcedefinitions", false);
 
     private final Shared shared;
     private final Semaphore processes;
@@ -117,7 +113,7 @@ final class Helm {
         try (var client = new KubeClient(cluster)) {
             for (ObjectNode crd : crds(printed)) {
                 shared.fence().check();
-                client.apply(CRD, crd);
+                client.apply(StorageObject.CRD, crd);
             }
         }
     }
@@ -125,7 +121,7 @@ final class Helm {
     private static List<ObjectNode> crds(String printed) throws BackendRefusedException {
         try {
             return KubernetesYaml.manifests(Manifests.separated(printed)).stream()
-                    .filter(object -> object.path("kind").asText().equals(CRD.kind()))
+                    .filter(object -> object.path("kind").asText().equals(StorageObject.CRD.kind()))
                     .toList();
         } catch (IllegalArgumentException e) {
             throw new BackendRefusedException("the chart's CRDs cannot be read:  " + e.getMessage());

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,6 +41,10 @@ final class HelmDeployer implements Deployer {
     private final Map<String, Failure> failedUninstalls = new HashMap<>();
     private @Nullable HelmJob job;
     private List<String> leftBehind = List.of();
+    private List<String> keptClaims = List.of();
+
+    /** Whether Helm may have run since the volume claims were listed. */
+    private boolean mayHaveKept = true;
 
     /** A failed upgrade. Each one adds a revision to the release, so it is retried with backoff. */
     private record Failure(BackendException cause, int count, Instant retryAt) {
@@ -74,8 +79,9 @@ final class HelmDeployer implements Deployer {
                 problem = e;
             }
         }
-        leftBehind = ledger.leftBehind(labelled).stream()
-                .map(id -> "release " + ReleaseSpec.title(id))
+        leftBehind = Stream.concat(
+                        ledger.leftBehind(labelled).stream().map(id -> "release " + ReleaseSpec.title(id)),
+                        keptClaims(client).stream())
                 .toList();
         failures.keySet().retainAll(releases);
         confirmed.retainAll(releases);
@@ -88,12 +94,29 @@ final class HelmDeployer implements Deployer {
         return new Observation(Observation.Connection.ONLINE, Instant.now(), problem, Map.copyOf(statuses));
     }
 
+    /** Credentials that may not list the claims of all namespaces still deploy, so a refusal only leaves the list as it was. */
+    private List<String> keptClaims(KubeClient client) throws BackendException {
+        if (job == null && (mayHaveKept || !keptClaims.isEmpty())) {
+            try {
+                keptClaims = StorageObject.leftBehind(client, owner);
+            } catch (BackendRefusedException e) {
+                log.atWarn()
+                        .addKeyValue("cluster", owner.cluster())
+                        .addKeyValue("reason", e.reason())
+                        .log("kept volume claims not listed");
+            }
+            mayHaveKept = false;
+        }
+        return keptClaims;
+    }
+
     private void collectJob() {
         HelmJob ended = job;
         if (ended == null || !ended.isDone()) {
             return;
         }
         job = null;
+        mayHaveKept = true;
         ReleaseSpec release = ended.release().orElse(null);
         BackendException cause = ended.failure().orElse(null);
         if (release == null) {
@@ -224,6 +247,7 @@ final class HelmDeployer implements Deployer {
                         .log("drift found, repairing it"));
                 found.ifPresent(drifted -> shared.drift().noteCorrection(owner.cluster(), release, drifted.message()));
                 HelmSecrets left = HelmSecrets.read(client, release.id()); // without the revision of a killed run
+                keepStorage(client, release, left);
                 start(release.id(), release, () -> helm.upgrade(client.connection(), owner, release, left));
             }
             return waiting(release, running);
@@ -232,6 +256,21 @@ final class HelmDeployer implements Deployer {
                 throw silent;
             }
             return ReleaseStatus.after(e, running);
+        }
+    }
+
+    /** Another chart deletes the storage of the old one, which its effect has said. A failed revision may have made objects too. */
+    private void keepStorage(KubeClient client, ReleaseSpec release, HelmSecrets found) throws BackendException {
+        Map<StorageObject, Boolean> stays = new HashMap<>();
+        for (ObjectNode secret : found.all()) {
+            HelmRevision revision = HelmRevision.read(secret);
+            revision.storage()
+                    .forEach(object -> stays.put(
+                            object, revision.chart().equals(release.chart().name())));
+        }
+        for (Map.Entry<StorageObject, Boolean> object : stays.entrySet()) {
+            shared.fence().check();
+            object.getKey().keep(client, owner, object.getValue());
         }
     }
 

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.document.KubernetesYaml;
 import java.io.ByteArrayInputStream;
@@ -32,7 +33,8 @@ record HelmRevision(
         String version,
         JsonNode values,
         boolean isServerSide,
-        List<Workload> workloads) {
+        List<Workload> workloads,
+        List<StorageObject> storage) {
     /** A Secret of 1 MiB can unpack to a thousand times that, and each token becomes an object. */
     private static final ObjectMapper JSON = new ObjectMapper(JsonFactory.builder()
             .streamReadConstraints(StreamReadConstraints.builder()
@@ -49,6 +51,9 @@ record HelmRevision(
                     base64.decode(base64.decode(secret.at("/data/release").asText()))))) {
                 release = JSON.readTree(in);
             }
+            String namespace = release.path("namespace").asText();
+            List<ObjectNode> objects =
+                    KubernetesYaml.manifests(release.path("manifest").asText());
             return new HelmRevision(
                     release.at("/info/status").asText(),
                     release.at("/info/description").asText(),
@@ -57,9 +62,12 @@ record HelmRevision(
                     release.at("/chart/metadata/version").asText(),
                     release.path("config"),
                     release.path("apply_method").asText().equals("ssa"),
-                    workloads(
-                            release.path("manifest").asText(),
-                            release.path("namespace").asText()));
+                    objects.stream()
+                            .flatMap(one -> Workload.of(one, namespace).stream())
+                            .toList(),
+                    objects.stream()
+                            .flatMap(one -> StorageObject.of(one, namespace).stream())
+                            .toList());
         } catch (StreamConstraintsException _) {
             throw new BackendRefusedException(
                     "Helm's Secret '" + secret.at("/metadata/name").asText() + "' is too large when it is unpacked");
@@ -68,12 +76,6 @@ record HelmRevision(
             throw new BackendRefusedException(
                     "Helm's Secret '" + secret.at("/metadata/name").asText() + "' cannot be read");
         }
-    }
-
-    private static List<Workload> workloads(String manifest, String namespace) {
-        return KubernetesYaml.manifests(manifest).stream()
-                .flatMap(object -> Workload.of(object, namespace).stream())
-                .toList();
     }
 
     boolean isOf(ReleaseSpec release) {

@@ -135,6 +135,36 @@ final class ChartsAsTheyAreTest {
     }
 
     @Test
+    void upgradeThatDropsAVolumeClaimLeavesItForTheUndoAndAnUninstallDeletesIt() {
+        adapter.replace("/", note("kept", "{'path':'volume','json':'true'}"));
+        adapter.expectOn("kept", "health=ready");
+        Optional<String> original = liveClaim("kept");
+        assertThat(original).isPresent();
+
+        adapter.update(RELEASE + "/value[path=volume]", "{'json':'false'}");
+        soon().until(() -> !values("kept").path("volume").asBoolean());
+        adapter.expectOn("kept", "health=ready");
+        assertThat(liveClaim("kept")).isEqualTo(original);
+        adapter.expect("/systems/system[name=cluster:kept]", "left-behind=", "volume claim kept/data");
+
+        adapter.update(RELEASE + "/value[path=volume]", "{'json':'true'}");
+        soon().until(() -> values("kept").path("volume").asBoolean());
+        adapter.expectOn("kept", "health=ready");
+        assertThat(liveClaim("kept")).isEqualTo(original);
+
+        adapter.delete("/deployment[name=hello]");
+        soon().until(() -> liveClaim("kept").isEmpty());
+    }
+
+    /** Returns its uid. No controller takes the finalizer off a deleted claim here. */
+    private static Optional<String> liveClaim(String namespace) {
+        return kubernetes
+                .get(KubeKind.namespaced("v1", "PersistentVolumeClaim"), namespace, "data")
+                .filter(claim -> !claim.path("metadata").has("deletionTimestamp"))
+                .map(claim -> claim.at("/metadata/uid").asText());
+    }
+
+    @Test
     void nullThatIsSetOrTakenOutLaterReachesTheCluster() {
         adapter.replace("/", note("later", ""));
         adapter.expectOn("later", "health=ready");
