@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +40,8 @@ final class Functions {
             "http",
             Set.of("method", "endpoint", "headers", "body", "query", "output"));
 
+    private static final Pattern LOGIN = Pattern.compile("(?i)\\s*(Basic|Bearer)\\s+\\S+\\s*");
+
     private Functions() {}
 
     /** Notes what is wrong with a call, as far as it can be known before it is made. */
@@ -66,6 +69,7 @@ final class Functions {
         }
         faults.allow(with, known, "a call of " + function);
         with.member("endpoint").filter(Yaml::isObject).ifPresent(endpoint -> checkEndpoint(endpoint, faults));
+        with.member("headers").filter(Yaml::isObject).ifPresent(headers -> checkHeaders(headers, faults));
         faults.requireOneOf(with, "content", List.of("config", "state", "all"));
         faults.requireOneOf(with, "outcome", List.of("applied"));
         faults.requireOneOf(with, "output", List.of("content", "raw", "response"));
@@ -94,6 +98,18 @@ final class Functions {
             }
             default -> List.of("method", "endpoint").forEach(one -> faults.require(with, one));
         }
+    }
+
+    private static void checkHeaders(Yaml headers, Faults faults) {
+        headers.members().forEach((name, value) -> {
+            if (name.equalsIgnoreCase("Authorization")
+                    && value.text().filter(LOGIN.asMatchPredicate()).isPresent()) {
+                faults.addForNew(
+                        value,
+                        "the header has a login, which every reader of the definition would see. Put it into credentials,"
+                                + " and name them in the endpoint: authentication: {use: NAME}");
+            }
+        });
     }
 
     private static void checkEndpoint(Yaml endpoint, Faults faults) {

@@ -35,6 +35,7 @@ class DefinitionTest {
                 "do: [{a: {try: [], catch: {errors: {status: 503}}}}] | line 2: 'status' is not supported in 'errors'",
                 "do: [{a: {try: [], catch: {retry: {backoff: {linear: {}}}}}}] | line 2: 'linear' is not supported",
                 "do: [{a: {call: http, with: {endpoint: {uri: x, authentication: {basic: {}}}}}}] | line 2: 'basic' is not supported",
+                "do: [{a: {call: http, with: {method: get, endpoint: x, headers: {authorization: Bearer abc}}}}] | line 2: the header has a login",
                 "do: [{a: {set: '${ lenght }'}}] | line 2: the function lenght/0 is unknown",
                 "do: [{a: {set: '${ map(1; 2) }'}}] | line 2: the function map/2 is unknown",
                 "do: [{a: {set: '${ now }'}}] | line 2: the function now/0 is unknown or not supported",

@@ -110,7 +110,7 @@ public final class ChangeHandler implements LogConsumer.Handler {
     /** A workflow that is added must not be triggered by earlier transactions after a crash. */
     @Override
     public boolean savesAfter(CommittedTransaction committed) {
-        return committed.revisions().containsKey(TargetId.SYSTEM);
+        return triggers.takeHasMissed() || committed.revisions().containsKey(TargetId.SYSTEM);
     }
 
     @Override

@@ -200,6 +200,11 @@ public final class Instances {
                         : object);
     }
 
+    /** The id of the instance that keeps others of a workflow from being started for an object. */
+    Optional<String> holder(String workflow, String object) {
+        return keys.get(key(workflow, object));
+    }
+
     boolean isKept(String key) {
         return keys.find(key).isPresent();
     }

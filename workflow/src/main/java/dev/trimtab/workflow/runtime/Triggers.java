@@ -6,18 +6,23 @@ import com.google.common.base.Suppliers;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import dev.trimtab.core.log.RecordChange;
+import dev.trimtab.core.log.Table;
 import dev.trimtab.core.log.backup.LastRestore;
 import dev.trimtab.core.log.history.Transaction;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.workflow.EventFilter;
 import dev.trimtab.workflow.ProblemException;
 import dev.trimtab.workflow.Schedule;
+import dev.trimtab.workflow.State;
+import dev.trimtab.workflow.runtime.MissedChanges.Missed;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -34,6 +39,8 @@ final class Triggers {
     private final Instances instances;
     private final Runner runner;
     private final StateTriggers ofState;
+    private final MissedChanges missed;
+    private boolean hasMissed;
     /** What was logged within the last minute: thousands of objects may have the same reason. */
     private final Cache<String, Boolean> said = CacheBuilder.newBuilder()
             .expireAfterWrite(Duration.ofMinutes(1))
@@ -51,6 +58,7 @@ final class Triggers {
         this.definitions = definitions;
         this.instances = instances;
         this.runner = runner;
+        this.missed = new MissedChanges(parts.store());
         this.ofState = new StateTriggers(parts.targets(), instances, this, rights);
     }
 
@@ -70,7 +78,7 @@ final class Triggers {
      *
      * @param key gives the idempotency key of the transaction
      */
-    void start(Changes.Events events, Supplier<String> key) {
+    synchronized void start(Changes.Events events, Supplier<String> key) {
         Transaction transaction = events.transaction();
         // Each workflow counts for itself, so that a second reading gives the same ids after others were added.
         Map<String, Integer> numbers = new HashMap<>();
@@ -82,19 +90,45 @@ final class Triggers {
                 boolean isOwn = transaction
                         .principal()
                         .equals(trigger.workflow().principal().subject());
-                if (isOwn || !trigger.accepts(event)) {
-                    continue;
-                }
-                Cause cause = causes.get();
-                if (cause.isLoopFor(name)) {
-                    say(
-                            name,
-                            "the workflows " + new TreeSet<>(cause.workflows().keySet())
-                                    + " trigger each other; the loop is stopped after " + Cause.ROUNDS_MAX + " rounds");
-                } else {
-                    start(trigger, id, transaction.principal(), event, cause);
+                Missed earlier = missed.find(name, event).map(Table.Row::value).orElse(null);
+                if (earlier != null && !earlier.includes(event)) {
+                    hasMissed |= missed.put(
+                            isOwn
+                                    ? earlier.thenOwn(event)
+                                    : earlier.then(id, transaction.principal(), causes.get(), event));
+                } else if (earlier == null && !isOwn && trigger.accepts(event)) {
+                    start(trigger, id, transaction.principal(), event, causes.get(), List.of());
                 }
             }
+        }
+    }
+
+    /** Whether a change has been merged since the last call. It must not be handled again after its merged change has started an instance. */
+    synchronized boolean takeHasMissed() {
+        boolean had = hasMissed;
+        hasMissed = false;
+        return had;
+    }
+
+    /** Starts one more instance for each object that has changed while an instance was busy with it, once that instance has completed. */
+    synchronized void pollMissed() {
+        for (Table.Row<Missed> row : missed.all()) {
+            Missed change = row.value();
+            if (instances.holder(change.workflow(), change.key()).isPresent()) {
+                continue;
+            }
+            boolean wasGivenUp = instances
+                    .find(change.blocker())
+                    .filter(kept -> kept.instance().state().status() != State.Status.COMPLETED)
+                    .isPresent();
+            Optional<Trigger> trigger = ofChanges().stream()
+                    .filter(one -> one.workflow().name().equals(change.workflow())
+                            && one.filter().place().equals(change.place()))
+                    .filter(one -> !wasGivenUp && !change.isVoid() && one.accepts(change.event()))
+                    .findFirst();
+            trigger.ifPresent(one ->
+                    start(one, change.id(), change.by(), change.event(), change.cause(), List.of(row.removal())));
+            var _ = instances.commit(List.of(row.removal())); // fails if the start has removed or renewed the record
         }
     }
 
@@ -113,9 +147,20 @@ final class Triggers {
                 .orElseGet(() -> Cause.by(transaction.author()));
     }
 
-    /** Nothing happens if there is an instance of that id, or one for the same object. */
-    private void start(Trigger trigger, String id, String by, JsonNode event, Cause cause) {
+    /**
+     * Nothing happens if there is an instance of that id. If there is one for the same object, a change waits for its end.
+     *
+     * @param also is committed together with the instance
+     */
+    private void start(Trigger trigger, String id, String by, JsonNode event, Cause cause, List<RecordChange> also) {
         String name = trigger.workflow().name();
+        if (cause.isLoopFor(name)) {
+            say(
+                    name,
+                    "the workflows " + new TreeSet<>(cause.workflows().keySet())
+                            + " trigger each other; the loop is stopped after " + Cause.ROUNDS_MAX + " rounds");
+            return;
+        }
         try {
             Instance instance =
                     runner.create(new Runner.Start(id, name, trigger.workflow().version(), by, event, cause));
@@ -127,9 +172,25 @@ final class Triggers {
                 instance =
                         instance.paused(Instance.Pause.ofRestore(parts.clock().instant()));
             }
-            if (!runner.begin(id, instances.creation(instance))
-                    && instances.find(id).isEmpty()) {
+            List<RecordChange> changes = new ArrayList<>(instances.creation(instance));
+            changes.addAll(also);
+            if (runner.begin(id, changes) || instances.find(id).isPresent()) {
+                return;
+            }
+            if (isOfState) {
                 say(name, "an instance for the same object still runs, or has failed");
+                return;
+            }
+            String blocker = instances.holder(name, instance.key()).orElse("");
+            if (blocker.startsWith(idPrefix(event.path("transaction").asLong()))) {
+                return; // the same transaction has started that instance
+            }
+            hasMissed = true;
+            if (!missed.put(
+                    new Missed(id, name, trigger.filter().place(), instance.key(), blocker, by, cause, event))) {
+                say(
+                        name,
+                        "the changes that wait for running instances take " + (MissedChanges.BYTES_MAX >> 20) + " MB");
             }
         } catch (ProblemException e) {
             say(name, e.problem().toString());
@@ -156,7 +217,7 @@ final class Triggers {
 
     /** Starts what something that a backend reports triggers. */
     void start(Trigger trigger, JsonNode event) {
-        start(trigger, runner.newId(), SERVER, event, Cause.by(SERVER));
+        start(trigger, runner.newId(), SERVER, event, Cause.by(SERVER), List.of());
     }
 
     /** Names what an event is about. */

@@ -160,6 +160,7 @@ public final class Workflows implements AutoCloseable {
                 consumer,
                 runner,
                 polling("workflow-schedules", triggers::pollSchedules),
+                polling("workflow-missed-changes", triggers::pollMissed),
                 polling("workflow-state-triggers", triggers::pollState),
                 polling("workflow-cleanup", () -> overview.look(consumer::savePosition)));
         controllers.forEach(controller -> stops.push(supervisor.start(controller)::close));

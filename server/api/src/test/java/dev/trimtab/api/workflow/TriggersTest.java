@@ -82,6 +82,63 @@ final class TriggersTest {
         }
     }
 
+    /** Its instances wait for a change of a traffic class. */
+    private void defineWaiting(String condition) {
+        server.define("slow", """
+            schedule: {on: {one: {with: {type: dev.trimtab.change, path: /site, data: '%s'}}}}
+            do: [{a: {listen: {to: {one: {with: {type: dev.trimtab.change, target: acme, path: /traffic-class}}}}, timeout: {after: PT1H}}}]
+            """.formatted(condition));
+    }
+
+    private void describe(String site, String text) {
+        server.put(Configured.ACME, "/site[site-id=" + site + "]", "{\"description\":\"" + text + "\"}");
+    }
+
+    private static List<String> changesOf(Workflows workflows) {
+        return instances(workflows).stream()
+                .map(one -> one.state().input())
+                .map(input -> input.at("/keys/site-id").asText() + " "
+                        + input.at("/before/description").asText("-") + " "
+                        + input.at("/after/description").asText("-"))
+                .toList();
+    }
+
+    @Test
+    void changesDuringAnInstanceAreMergedIntoOneMoreAlsoOverARestart() {
+        defineWaiting("true");
+        try (Workflows workflows = server.engine(server.store)) {
+            workflows.start();
+            List.of("1", "2", "3", "4").forEach(text -> describe("rome", text));
+            describe("last", "1"); // triggers are handled in order
+            awaitInstances(workflows, 2);
+        }
+        try (Workflows workflows = server.engine(server.store)) {
+            workflows.start();
+            server.put(Configured.ACME, "/traffic-class[traffic-class-id=go]", "{}");
+
+            awaitInstances(workflows, 3);
+            assertThat(changesOf(workflows)).containsExactlyInAnyOrder("rome - 1", "rome 1 4", "last - 1");
+        }
+    }
+
+    @Test
+    void mergedChangeStartsNothingIfItIsVoidOrMissesTheCondition() {
+        defineWaiting(".after.description != \"off\"");
+        try (Workflows workflows = server.engine(server.store)) {
+            workflows.start();
+            List.of("1", "2", "1").forEach(text -> describe("back", text));
+            List.of("1", "2", "off").forEach(text -> describe("off", text));
+            describe("last", "1");
+            awaitInstances(workflows, 3);
+            assertThat(server.store.records("workflows/missed/")).hasSize(2);
+
+            server.put(Configured.ACME, "/traffic-class[traffic-class-id=go]", "{}");
+
+            await().until(() -> server.store.records("workflows/missed/").isEmpty());
+            assertThat(changesOf(workflows)).containsExactlyInAnyOrder("back - 1", "off - 1", "last - 1");
+        }
+    }
+
     @Test
     void workflowsThatTriggerEachOtherStop() {
         String raise = """
