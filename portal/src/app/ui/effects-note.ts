@@ -2,9 +2,6 @@ import { Component, computed, input } from '@angular/core';
 import { Effect } from '../api/change-sets';
 import type { Overwrite } from './overwrites-note';
 
-/** The kinds of effects that do harm although an undo can take them back. */
-const REPAIRABLE = ['overwrite', 'resume', 'replace-keys'];
-
 /** The effects that a list of overwritten values does not show already. */
 export function besides(effects: Effect[], overwrites: Overwrite[]): Effect[] {
   const targets = new Set(overwrites.map(one => one.target));
@@ -15,7 +12,7 @@ export function besides(effects: Effect[], overwrites: Overwrite[]): Effect[] {
 @Component({
   selector: 'tt-effects',
   template: `
-    <h2>{{ heading() }}</h2>
+    <h2>Destructive effects</h2>
     <ul tabindex="0" aria-label="Destructive effects">
       @for (effect of shown(); track $index) {
         <li>
@@ -31,9 +28,6 @@ export class EffectsNote {
   readonly effects = input.required<Effect[]>();
   readonly overwrites = input<Overwrite[]>([]);
   protected readonly shown = computed(() => besides(this.effects(), this.overwrites()));
-  protected readonly heading = computed(() =>
-    this.shown().some(effect => REPAIRABLE.includes(effect.kind)) ? 'This needs your consent' : 'An undo cannot repair this',
-  );
 
   protected place({ target, backend, system }: Effect): string {
     return `${[target, system || (backend === 'default' ? '' : backend)].filter(Boolean).join(', ')}:`;
