@@ -56,6 +56,16 @@ class ColleagueEditsTest {
     }
 
     @Test
+    void valueOfAColleagueIsKnownDriftAlsoAtADeviceThatHasLostMost() {
+        router.importAll();
+        router.device().reset();
+        router.device().configure(PORT, ConfiguredRouter.json("{'name':'mgmt','mtu':1400}"));
+        assertThat(router.drift()).contains(PORT + "/mtu");
+
+        assertThatThrownBy(() -> router.set(PORT + "/mtu", "9000")).hasMessageContaining("somebody has set to 1400");
+    }
+
+    @Test
     void allowedOverwriteIsUndoneToTheColleaguesValue() {
         router.importAll();
         router.device().configure(PORT + "/mtu", "1400");

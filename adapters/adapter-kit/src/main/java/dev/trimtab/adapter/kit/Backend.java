@@ -168,6 +168,17 @@ public interface Backend extends AutoCloseable {
         throw new BackendRefusedException("this adapter does not ask its systems who they are");
     }
 
+    /**
+     * The server withholds a configuration, because a change in it lacks consent. Sends only the suspensions of that
+     * configuration, such as those of SIM cards, which never wait.
+     *
+     * @return the nodes that this call has suspended
+     * @throws BackendUnavailableException if a system has not taken its suspensions; the server then calls again
+     */
+    default List<Path> suspend(TargetId target, Configuration withheld) throws BackendException {
+        return List.of();
+    }
+
     /** The YANG actions and RPCs that it implements, by their paths without keys, such as {@code /site/restart}. Always the same answer. */
     default Map<Path, AdapterAction> actions() {
         return Map.of();

@@ -56,6 +56,9 @@ final class InspectAnswer {
             case PURPOSE_CORRECTIONS -> add(offered(backend.observer()).takeCorrections(target.id()), answer);
             case PURPOSE_PREPARE_CORRECTION -> backend.prepareCorrection(target.id());
             case PURPOSE_TRUST -> backend.trust(target.id(), request.getSystem());
+            case PURPOSE_SUSPEND ->
+                backend.suspend(target.id(), target.withDefaults(request.getConfiguration()))
+                        .forEach(node -> answer.addDifferencesBuilder().setPath(node.toString()));
             case PURPOSE_DISCOVER -> {
                 Inspector.Discovery found =
                         offered(backend.inspector()).discover(target.id(), parse(request.getConfiguration()));

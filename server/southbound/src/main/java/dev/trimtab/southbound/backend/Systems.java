@@ -2,7 +2,7 @@ package dev.trimtab.southbound.backend;
 
 import java.util.List;
 
-/** The systems behind an adapter. No call writes to them; any thread may ask. Source: ADR 130. */
+/** The systems behind an adapter. Only {@link #suspend} writes to them; any thread may ask. Source: ADR 130. */
 public interface Systems {
     /**
      * Where they differ from a configuration.
@@ -27,6 +27,11 @@ public interface Systems {
     /** Says that whoever answers at a system's address is the right system. The next Set deletes there what was meant for others. */
     default void trust(String system) throws BackendRefusedException, BackendUnavailableException {
         throw new BackendRefusedException("this adapter does not ask its systems who they are");
+    }
+
+    /** Sends nothing of a configuration but its suspensions, such as those of SIM cards. Returns whether the systems lacked any. */
+    default boolean suspend(String configuration) throws BackendUnavailableException {
+        return false;
     }
 
     /** The access that they have taken away and a configuration gives, as the values that would take it away there. */

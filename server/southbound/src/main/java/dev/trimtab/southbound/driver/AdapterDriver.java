@@ -326,6 +326,7 @@ final class AdapterDriver implements Driver, AutoCloseable {
         Event.OfRound result = parts.sender()
                 .send(write, List.of(change), backend::set, () -> Evidence.from(Evidence.Basis.ACKNOWLEDGEMENT));
         if (result instanceof Event.Accepted) {
+            consent.delivered();
             context.report().arbitration(backend.arbitrates());
             Optional.ofNullable(change.marks())
                     .ifPresent(marked -> gate.accepted(write.attempt().to(), marked));

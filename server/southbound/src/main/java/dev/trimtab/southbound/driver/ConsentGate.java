@@ -4,11 +4,13 @@ import dev.trimtab.core.command.Consent;
 import dev.trimtab.core.command.ConsentRequiredException;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.Backend.SystemEffect;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.backend.Systems;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.plan.Goal;
 import dev.trimtab.southbound.records.BackendContext;
@@ -19,7 +21,7 @@ import java.util.Map;
 
 /**
  * Keeps a destructive effect from an adapter unless its transaction has allowed it. Most transactions have passed that check before their
- * commit. This class examines the others, such as those that were committed while the adapter was away. Thread-safe. Source: ADR 168.
+ * commit. This class examines the others, such as those that were committed while the adapter was away. Not thread-safe. Source: ADR 168.
  */
 final class ConsentGate {
     /** Each transaction that is examined costs a call. The effects of older ones count as not allowed. */
@@ -27,24 +29,37 @@ final class ConsentGate {
 
     private final BackendContext context;
     private final Backend backend;
+    private boolean hasSuspended;
 
     ConsentGate(BackendContext context, Backend backend) {
         this.context = context;
         this.backend = backend;
     }
 
-    /** Refuses a goal with an effect that nobody has allowed. The reason names the two ways on. */
+    /** Refuses a goal with an effect that nobody has allowed, and sends only its suspensions. The reason names the two ways on. */
     void require(Goal goal) throws BackendRefusedException, BackendUnavailableException {
         if (!backend.features().hasEffects()) {
             return;
         }
-        List<DestructiveEffect> lacking = lacking(goal.to(), goal.changes(context));
-        if (!lacking.isEmpty()) {
-            throw new BackendRefusedException("the change is held back, because nobody has allowed its effects. "
-                    + ConsentRequiredException.summary(lacking)
-                    + ". Undo the change, or accept the effects: trimtab drift "
-                    + context.id().target() + " --correct --" + Consent.OPTION + " " + Consent.to(lacking));
+        TargetSnapshot next = goal.to();
+        List<DestructiveEffect> lacking = lacking(next, goal.changes(context));
+        if (lacking.isEmpty()) {
+            return;
         }
+        Systems systems = backend.systems().orElse(null);
+        if (systems != null && context.lease().isOurs()) {
+            hasSuspended |= systems.suspend(JsonWriter.text(next.model().root(), next.root()));
+        }
+        throw new BackendRefusedException("the change is held back, because nobody has allowed its effects"
+                + (hasSuspended ? "; the suspensions are in effect all the same. " : ". ")
+                + ConsentRequiredException.summary(lacking)
+                + ". Undo the change, or accept the effects: trimtab drift "
+                + context.id().target() + " --correct --" + Consent.OPTION + " " + Consent.to(lacking));
+    }
+
+    /** Notes that the adapter has accepted a configuration, so nothing is held back any more. */
+    void delivered() {
+        hasSuspended = false;
     }
 
     /** Returns the effects that hold a configuration back. Blocks. */
@@ -62,18 +77,19 @@ final class ConsentGate {
     }
 
     /** The newest change that has an effect decides whether that effect is allowed. */
-    private List<DestructiveEffect> lacking(TargetSnapshot next, List<LoggedChange> changes)
+    private List<DestructiveEffect> lacking(TargetSnapshot next, List<LoggedChange> waiting)
             throws BackendRefusedException, BackendUnavailableException {
-        TargetSnapshot confirmed = context.sent()
-                .confirmed()
-                .filter(one -> one.model().equals(next.model()))
-                .orElse(null);
-        if (confirmed == null || changes.stream().noneMatch(this::isUndecided)) {
+        // An adapter compares only configurations of one model, so the question begins after the last migration.
+        List<LoggedChange> changes = waiting.reversed().stream()
+                .takeWhile(one -> one.change().migrated().isEmpty())
+                .toList()
+                .reversed();
+        if (changes.stream().noneMatch(this::isUndecided)) {
             return List.of();
         }
         var query = new EffectQuery(backend, context.sent());
         boolean isUndo = changes.stream().allMatch(one -> one.lineage().isUndo());
-        List<SystemEffect> open = new ArrayList<>(query.of(confirmed, next, isUndo));
+        List<SystemEffect> open = new ArrayList<>(query.of(start(next, changes), next, isUndo));
         List<SystemEffect> lacking = new ArrayList<>();
         TargetSnapshot after = next;
         for (int i = changes.size() - 1; i >= 0 && !open.isEmpty(); i--) {
@@ -82,8 +98,7 @@ final class ConsentGate {
                 lacking.addAll(open);
                 break;
             }
-            TargetSnapshot before =
-                    Nodes.edited(after, TreeEdits.reverse(change.change().edits()));
+            TargetSnapshot before = before(change, after);
             List<SystemEffect> own = changes.size() == 1
                     ? List.copyOf(open)
                     : query.of(before, after, change.lineage().isUndo());
@@ -103,8 +118,31 @@ final class ConsentGate {
                 .toList();
     }
 
+    /** The configuration from which the changes lead to the next one. */
+    private TargetSnapshot start(TargetSnapshot next, List<LoggedChange> changes) {
+        TargetSnapshot confirmed = context.sent().confirmed().orElse(null);
+        if (confirmed == null) {
+            return Nodes.empty(next);
+        }
+        if (confirmed.model().equals(next.model())) {
+            return confirmed;
+        }
+        TargetSnapshot migrated = next;
+        for (LoggedChange change : changes.reversed()) {
+            migrated = before(change, migrated);
+        }
+        return migrated;
+    }
+
+    private static TargetSnapshot before(LoggedChange change, TargetSnapshot after) {
+        return Nodes.edited(after, TreeEdits.reverse(change.change().edits()));
+    }
+
+    /** Before its first delivery an adapter may not have been connected, so no commit has asked it. An undo brings back what it had. */
     private boolean isUndecided(LoggedChange change) {
-        return change.lineage().isUnexamined()
+        boolean isFirst =
+                context.sent().confirmed().isEmpty() && !change.lineage().isUndo();
+        return (isFirst || change.lineage().isUnexamined())
                 && !change.isImportAt(context.id())
                 && change.transaction()
                         > context.records()

@@ -98,6 +98,7 @@ public final class BackendEffects implements EffectSource {
         return backend.confirmed()
                 .filter(given -> given.model().equals(present.model()))
                 .map(given -> ask(backend, given, present, false, false))
+                .or(() -> backend.drivers().map(drivers -> drivers.heldBack(present)))
                 .orElse(List.of());
     }
 

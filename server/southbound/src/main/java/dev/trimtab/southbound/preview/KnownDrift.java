@@ -23,7 +23,7 @@ record KnownDrift(BackendController backend, Drift drift) {
     static Optional<KnownDrift> of(BackendController backend) {
         return backend.findings()
                 .flatMap(found -> found.last().drift())
-                .filter(drift -> drift.count() > 0 && !drift.hasLostMost())
+                .filter(drift -> drift.count() > 0)
                 .filter(_ -> !ManagementPolicy.of(backend.connection()).correctsDrift()
                         && !backend.connection().isObserved()
                         && !backend.hold().isOn())
@@ -41,6 +41,7 @@ record KnownDrift(BackendController backend, Drift drift) {
                                         && Drift.isAsGiven(edit, before)),
                         drift.unfit().stream())
                 .filter(edit -> !lineage.merged().contains(edit.path()))
+                .filter(edit -> edit.before() != null || !drift.hasLostMost()) // a reset is nobody's deletion
                 .flatMap(edit -> Nodes.instance(before.model(), edit.path())
                         .filter(at -> !isNeverSent(edit, at) && overwrites(edit, at, before, after))
                         .map(at -> effect(edit, at, before))

@@ -267,6 +267,30 @@ public final class ObjectsBackend implements Backend {
         configurations.put(target, configuration.json());
     }
 
+    @Override
+    public List<dev.trimtab.model.Path> suspend(TargetId target, Configuration withheld) throws BackendException {
+        ConfigNode root = ConfigNode.root(withheld.json());
+        SystemClient own = client.forTarget(target);
+        Ledger ledger = ledgers.of(target);
+        if (!configurations.containsKey(target)) {
+            recognizer.configure(target, withheld.json());
+            own.configure(root);
+        }
+        List<dev.trimtab.model.Path> suspended = new ArrayList<>();
+        List<URI> failing = new ArrayList<>();
+        for (URI system : ledger.presentSystems()) {
+            List<dev.trimtab.model.Path> due = own.suspensions(ledger.settled(system), root);
+            if (!due.isEmpty() && !watched(system).system().suspend(target, root)) {
+                failing.add(system);
+            }
+            suspended.addAll(due);
+        }
+        if (!failing.isEmpty()) {
+            throw new BackendUnavailableException("the suspensions are not in effect yet at " + failing);
+        }
+        return suspended;
+    }
+
     private void noteCorrection(TargetId target, Map<URI, SystemContent> wanted) {
         if (correcting.remove(target)
                 && wanted.values().stream().allMatch(part -> part.violations().isEmpty())) {

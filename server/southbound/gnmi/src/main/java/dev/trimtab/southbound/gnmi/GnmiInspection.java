@@ -64,6 +64,15 @@ final class GnmiInspection implements Inspection, Systems {
         return features.getObserve() ? differences(ask(Purpose.PURPOSE_REVOCATIONS, configuration)) : List.of();
     }
 
+    @Override
+    public boolean suspend(String configuration) throws BackendUnavailableException {
+        try {
+            return ask(Purpose.PURPOSE_SUSPEND, configuration).getDifferencesCount() > 0;
+        } catch (BackendRefusedException _) {
+            return false; // an adapter need not know suspensions
+        }
+    }
+
     private static List<Difference> differences(InspectResponse answer) {
         return answer.getDifferencesList().stream()
                 .map(one -> new Difference(Path.parse(one.getPath()), one.getFound(), one.getIntended()))
