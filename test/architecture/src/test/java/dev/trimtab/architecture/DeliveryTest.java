@@ -26,6 +26,21 @@ class DeliveryTest {
             .accessTargetWhere(DescribedPredicate.describe(
                     "a protocol's setting is read", access -> access.getName().matches(PROTOCOL)));
 
+    /** The others only look a result up, sort results, or switch over them. */
+    @ArchTest
+    static final ArchRule ONLY_EVIDENCE_SAYS_APPLIED = noClasses()
+            .that()
+            .haveNameNotMatching(".*\\.(Evidence|StoredHistory|HiddenResults|BackendResults\\$1)")
+            .should()
+            .accessField("dev.trimtab.core.log.TargetResult$Status", "APPLIED");
+
+    @ArchTest
+    static final ArchRule ONLY_AN_ANSWER_IS_AN_ACKNOWLEDGEMENT = noClasses()
+            .that()
+            .haveNameNotMatching(".*\\.(ChangeSender|AdapterResults)")
+            .should()
+            .callConstructor("dev.trimtab.southbound.apply.Basis$Acknowledged", "dev.trimtab.model.Revision");
+
     @ArchTest
     static final ArchRule DELIVERY_DOES_NOT_KNOW_THE_API = noClasses()
             .should()

@@ -34,6 +34,8 @@ final class YanglintSession implements AutoCloseable {
 
     /** It crashed. */
     static final class EndedException extends IOException {
+        private static final long serialVersionUID = 1;
+
         private EndedException(String message) {
             super(message);
         }

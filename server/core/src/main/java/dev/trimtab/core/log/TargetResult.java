@@ -10,6 +10,7 @@ import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import java.time.Instant;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /**
  * One backend's result for one transaction.
@@ -130,6 +131,22 @@ public record TargetResult(
         }
         PolicyDecision reader = authorizer.decide(principal, Action.READ, target());
         return saying(reader.allows(Path.ROOT) ? reader.masked(message) : hasOnlyOverwritten() ? OVERWRITTEN : HIDDEN);
+    }
+
+    public boolean isApplied() {
+        return status == Status.APPLIED;
+    }
+
+    /**
+     * The results that are stored for this one. The store advances a backend's revision only at a confirmation. So a change that is taken
+     * and not proven is stored as a confirmation, which an isolated result overrules in the same write.
+     */
+    public Stream<TargetResult> stored() {
+        if (isIsolated || (status != Status.PENDING && status != Status.NOT_VERIFIED)) {
+            return Stream.of(this);
+        }
+        var taken = new TargetResult(backend, index, revision, Status.APPLIED, time, "");
+        return Stream.of(taken.skipping(skipped), skipping(Skipped.NONE).isolated());
     }
 
     /** Whether the change is applied, and the message names nothing but what it has overwritten. */

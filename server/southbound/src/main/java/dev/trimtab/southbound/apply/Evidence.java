@@ -1,13 +1,14 @@
 package dev.trimtab.southbound.apply;
 
-import com.google.common.collect.Comparators;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import dev.trimtab.core.log.TargetResult;
+import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.LeftBehind;
 import dev.trimtab.southbound.diff.ChangedPaths;
 import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.drift.Drift;
 import dev.trimtab.southbound.plan.ListSharing;
 import dev.trimtab.southbound.plan.Plan;
 import dev.trimtab.southbound.plan.Replay;
@@ -24,6 +25,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a device showed of a change that it had confirmed.
@@ -33,7 +35,7 @@ import java.util.stream.Stream;
  * @param leftBehind the deleted nodes that it has, or may have
  * @param drifted the configured nodes at which it keeps its own value, or has got that back
  * @param overwritten the nodes at which it had another value than the configuration
- * @param basis from where it is known that the backend has all the rest
+ * @param basis from where it is known that the backend has all the rest; null if it is not known
  */
 public record Evidence(
         List<Path> differing,
@@ -41,24 +43,21 @@ public record Evidence(
         Map<Path, LeftBehind> leftBehind,
         List<Path> drifted,
         List<Path> overwritten,
-        Basis basis) {
-    /** The weakest comes last. */
-    public enum Basis {
-        READ_BACK,
-        /** An adapter, or a device without read-back, has acknowledged the change. */
-        ACKNOWLEDGEMENT,
-        /** The plan has found nothing to write. */
-        PLAN,
-        NONE
-    }
+        @Nullable Basis basis) {
+    /** The backend has confirmed a change, and could not be read back. */
+    static final Evidence UNREAD = new Evidence(List.of(), List.of(), Map.of(), List.of(), List.of(), null);
 
     /** Only the basis, with nothing that speaks against it. */
     public static Evidence from(Basis basis) {
-        return new Evidence(List.of(), List.of(), Map.of(), List.of(), List.of(), basis);
+        List<Path> differing = basis instanceof Basis.Compared(Drift found)
+                ? found.edits().stream().map(Edit::path).toList()
+                : List.of();
+        return new Evidence(differing, List.of(), Map.of(), List.of(), List.of(), basis);
     }
 
-    public static Evidence ofRead(List<Path> differing, List<Path> unknown, Map<Path, LeftBehind> leftBehind) {
-        return new Evidence(differing, unknown, leftBehind, List.of(), List.of(), Basis.READ_BACK);
+    static Evidence ofRead(
+            Basis.Shown read, List<Path> differing, List<Path> unknown, Map<Path, LeftBehind> leftBehind) {
+        return new Evidence(differing, unknown, leftBehind, List.of(), List.of(), read);
     }
 
     /** What is known of a plan without reading the backend. */
@@ -92,7 +91,12 @@ public record Evidence(
                 all,
                 Stream.concat(drifted.stream(), later.drifted.stream()).toList(),
                 Stream.concat(overwritten.stream(), later.overwritten.stream()).toList(),
-                Comparators.max(basis, later.basis));
+                isUnread() ? null : later.basis);
+    }
+
+    /** Adds what another read has found. */
+    public Evidence and(List<Path> differs, List<Path> isUnknown) {
+        return and(new Evidence(differs, isUnknown, Map.of(), List.of(), List.of(), basis));
     }
 
     /** The part that is about the edits of one transaction. */
@@ -121,9 +125,13 @@ public record Evidence(
                 : TargetResult.Status.NOT_VERIFIED;
     }
 
+    public boolean isApplied() {
+        return status() == TargetResult.Status.APPLIED;
+    }
+
     /** Whether the backend could not be read back. */
     public boolean isUnread() {
-        return basis == Basis.NONE;
+        return basis == null;
     }
 
     /** Returns a remark for the transaction; empty if the device has all of it. It names paths and no values, which a reader may have no right to. */

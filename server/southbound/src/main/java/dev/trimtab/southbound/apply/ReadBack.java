@@ -124,7 +124,9 @@ public final class ReadBack {
     /** What a device shows of a change, and what follows from that. */
     private record Reading(Evidence evidence, List<Fact> facts) {}
 
-    public Evidence after(Plan plan, Before before) throws BackendUnavailableException, InterruptedException {
+    /** The acknowledgement counts only for a device that is not read back. */
+    public Evidence after(Plan plan, Before before, Basis.Acknowledged answer)
+            throws BackendUnavailableException, InterruptedException {
         TargetSnapshot intended = plan.to();
         Optional<Reading> reading = patientComparison(plan, before);
         Duration lag = reads.habits().lag();
@@ -134,8 +136,7 @@ public final class ReadBack {
         }
         boolean isRead = reading.isPresent();
         Evidence shown = reading.map(Reading::evidence)
-                .orElseGet(() -> Evidence.from(
-                        state.policy().readsBack() ? Evidence.Basis.NONE : Evidence.Basis.ACKNOWLEDGEMENT));
+                .orElseGet(() -> state.policy().readsBack() ? Evidence.UNREAD : Evidence.from(answer));
         Evidence evidence = new Evidence(
                         List.of(),
                         List.of(),
@@ -259,7 +260,8 @@ public final class ReadBack {
                 differing.add(path);
             }
         }
-        return Optional.of(new Reading(Evidence.ofRead(differing, unknown, kept), facts));
+        return Optional.of(
+                new Reading(Evidence.ofRead(new Basis.Shown(present, places), differing, unknown, kept), facts));
     }
 
     /** A device does not hide a node that it showed before the write, or one in whose place it shows another case. */

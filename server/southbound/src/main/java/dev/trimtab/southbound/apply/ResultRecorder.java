@@ -82,7 +82,7 @@ public record ResultRecorder(BackendContext context) {
         add(Stream.concat(
                 Stream.of(confirmation),
                 refusals.filter(refusal -> refusal.revision().compareTo(first) >= 0)));
-        boolean isApplied = own.status() == TargetResult.Status.APPLIED;
+        boolean isApplied = own.isApplied();
         log.atLevel(isApplied && context.results().repeats(sent.transaction()) ? Level.DEBUG : Level.INFO)
                 .addKeyValue("target", context.id())
                 .addKeyValue("transaction", sent.transaction())

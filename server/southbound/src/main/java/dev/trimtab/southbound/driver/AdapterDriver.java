@@ -1,5 +1,7 @@
 package dev.trimtab.southbound.driver;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.target.TargetSnapshot;
@@ -323,8 +325,7 @@ final class AdapterDriver implements Driver, AutoCloseable {
     @Override
     public Event.OfRound write(Command.Write write) throws BackendRefusedException, InterruptedException {
         BackendChange change = write.attempt().plan().change();
-        Event.OfRound result = parts.sender()
-                .send(write, List.of(change), backend::set, () -> Evidence.from(Evidence.Basis.ACKNOWLEDGEMENT));
+        Event.OfRound result = parts.sender().send(write, List.of(change), backend::set, Evidence::from);
         if (result instanceof Event.Accepted) {
             consent.delivered();
             context.report().arbitration(backend.arbitrates());
@@ -346,7 +347,7 @@ final class AdapterDriver implements Driver, AutoCloseable {
         }
         return new Event.Noted(
                 attempt,
-                Evidence.from(Evidence.Basis.ACKNOWLEDGEMENT),
+                Evidence.from(requireNonNull(evidence.basis())),
                 attempt.goal().allSteps(context),
                 null,
                 "");
@@ -385,7 +386,7 @@ final class AdapterDriver implements Driver, AutoCloseable {
         List<Revision> carried = Backlog.carriedBy(sent.revision(), steps);
         boolean awaitsSystems =
                 backend.features().reportsDeliveries() && !plan.change().isEmpty();
-        results.confirmed(sent, awaitsSystems ? List.of() : steps, carried);
+        results.confirmed(sent, awaitsSystems ? List.of() : steps, carried, command.evidence());
         if (awaitsSystems) {
             deliveries.start(sent, results);
             if (!isRepeated) {
@@ -395,7 +396,7 @@ final class AdapterDriver implements Driver, AutoCloseable {
             recorder.confirmed(
                     goal,
                     steps,
-                    Evidence.of(plan, Evidence.Basis.ACKNOWLEDGEMENT),
+                    Evidence.of(plan, requireNonNull(command.evidence().basis())),
                     results.exceptions(sent, goal.steps()),
                     Stream.empty());
         }
@@ -407,7 +408,7 @@ final class AdapterDriver implements Driver, AutoCloseable {
         Goal goal = refusal.goal();
         try {
             results.answered(backend);
-            results.refused(goal.to(), goal.steps(), refusal.cause().isRepeated());
+            results.refused(goal.to(), goal.steps(), refusal.cause());
         } catch (BackendUnavailableException _) {
             results.lostTrack();
         }

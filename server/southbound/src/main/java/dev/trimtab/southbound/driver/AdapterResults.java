@@ -6,7 +6,10 @@ import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
+import dev.trimtab.southbound.apply.Basis;
+import dev.trimtab.southbound.apply.Evidence;
 import dev.trimtab.southbound.backend.Backend;
+import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.backend.Remark;
 import dev.trimtab.southbound.plan.Backlog;
@@ -69,14 +72,15 @@ final class AdapterResults {
     }
 
     /** Notes what is not in effect of the earlier transactions that a confirmed Set carried. */
-    void confirmed(TargetSnapshot sent, List<Backlog.Step> steps, List<Revision> carried) throws InterruptedException {
+    void confirmed(TargetSnapshot sent, List<Backlog.Step> steps, List<Revision> carried, Evidence evidence)
+            throws InterruptedException {
         for (Backlog.Step step : steps) {
             if (step.revision().compareTo(sent.revision()) < 0
                     && carried.contains(step.revision())
                     && (refused == null || step.revision().compareTo(refused) > 0)) {
                 String exceptions = words(step, unexplained(steps));
                 if (!exceptions.isEmpty()) {
-                    note(step.transaction(), step.revision(), exceptions);
+                    note(step.transaction(), step.revision(), evidence, exceptions);
                 }
             }
         }
@@ -85,18 +89,20 @@ final class AdapterResults {
     }
 
     /** Notes the transactions that have arrived although the Set was refused. */
-    void refused(TargetSnapshot sent, List<Backlog.Step> steps, boolean isRepeated) throws InterruptedException {
+    void refused(TargetSnapshot sent, List<Backlog.Step> steps, BackendRefusedException answer)
+            throws InterruptedException {
         Revision before = refused;
         refused = sent.revision();
-        if (!isRepeated || before == null || before.compareTo(sent.revision()) >= 0) {
+        if (!answer.isRepeated() || before == null || before.compareTo(sent.revision()) >= 0) {
             return;
         }
+        Evidence ofRest = Evidence.from(new Basis.Acknowledged(sent.revision()));
         for (Backlog.Step step : steps) {
             if (step.revision().compareTo(before) > 0 && step.revision().compareTo(sent.revision()) < 0) {
-                note(step.transaction(), step.revision(), words(touched(step)));
+                note(step.transaction(), step.revision(), ofRest, words(touched(step)));
             }
         }
-        note(sent.transaction(), sent.revision(), exceptions(sent, steps));
+        note(sent.transaction(), sent.revision(), ofRest, exceptions(sent, steps));
     }
 
     /** Whether a transaction is known to have arrived, whatever is refused of others. */
@@ -118,7 +124,7 @@ final class AdapterResults {
                 .map(step -> words(step, added.stream()))
                 .or(() -> results.noted(
                                 sent.transaction(), backend) // it is sent again, and its paths are not known any more
-                        .filter(result -> result.status() == TargetResult.Status.APPLIED)
+                        .filter(TargetResult::isApplied)
                         .map(TargetResult::message))
                 .orElseGet(() -> words(remarks()));
     }
@@ -181,13 +187,14 @@ final class AdapterResults {
         return reasons.isEmpty() ? "" : EXCEPTIONS + reasons;
     }
 
-    private void note(long transaction, Revision revision, String exceptions) throws InterruptedException {
+    private void note(long transaction, Revision revision, Evidence evidence, String exceptions)
+            throws InterruptedException {
         if (arrived.size() > TargetResult.KEPT) {
             arrived.clear(); // the store has them by now
         }
         arrived.add(transaction);
-        results.add(List.of(new TargetResult(
-                        backend, transaction, revision, TargetResult.Status.APPLIED, clock.instant(), exceptions)
-                .isolated()));
+        results.add(
+                List.of(new TargetResult(backend, transaction, revision, evidence.status(), clock.instant(), exceptions)
+                        .isolated()));
     }
 }

@@ -2,7 +2,7 @@ package dev.trimtab.southbound.driver;
 
 import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.log.Leadership;
-import dev.trimtab.core.log.TargetResult;
+import dev.trimtab.southbound.apply.Basis;
 import dev.trimtab.southbound.apply.Evidence;
 import dev.trimtab.southbound.backend.ApplyObserver;
 import dev.trimtab.southbound.backend.Backend;
@@ -31,7 +31,7 @@ public record ChangeSender(BackendId id, Backend backend, Leadership leadership,
     /** Finds out what the backend has made of a change. */
     @FunctionalInterface
     interface Verification {
-        Evidence get() throws BackendUnavailableException, InterruptedException;
+        Evidence after(Basis.Acknowledged answer) throws BackendUnavailableException, InterruptedException;
     }
 
     /** Stores what a plan overwrites. */
@@ -67,9 +67,9 @@ public record ChangeSender(BackendId id, Backend backend, Leadership leadership,
             for (; taken < parts.size(); taken++) {
                 set(setter, parts, taken);
             }
-            Evidence evidence = verification.get();
-            boolean isApplied = evidence.status() == TargetResult.Status.APPLIED
-                    && !backend.features().reportsDeliveries();
+            Evidence evidence = verification.after(
+                    new Basis.Acknowledged(write.attempt().to().revision()));
+            boolean isApplied = evidence.isApplied() && !backend.features().reportsDeliveries();
             outcome = isApplied ? ApplyObserver.Outcome.APPLIED : ApplyObserver.Outcome.ACCEPTED;
             return new Event.Accepted(write, evidence);
         } catch (BackendRefusedException e) {

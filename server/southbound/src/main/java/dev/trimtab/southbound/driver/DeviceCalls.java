@@ -36,7 +36,6 @@ import dev.trimtab.southbound.records.LoggedChange;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -196,9 +195,9 @@ public record DeviceCalls(DeliveryState state, ChangeSender sender, long term) {
                 .toList();
         Evidence found = uncounted()
                 .of(command.suspect(), plan.to(), places)
-                .map(shown -> Evidence.ofRead(shown, List.of(), Map.of()))
-                .orElseGet(() -> Evidence.ofRead(List.of(), places, Map.of()));
-        return new Event.Verified(command.attempt(), command.evidence().and(found));
+                .map(shown -> command.evidence().and(shown, List.of()))
+                .orElseGet(() -> command.evidence().and(List.of(), places));
+        return new Event.Verified(command.attempt(), found);
     }
 
     public Attempt plan(Command.MakePlan command, List<LoggedChange> changes, Attempt.@Nullable Timer timer)
@@ -233,7 +232,7 @@ public record DeviceCalls(DeliveryState state, ChangeSender sender, long term) {
                 deadline == null
                         ? sender.backend()::set
                         : part -> requireNonNull(timer).set(part, TimedCommits.timeLeft(clock.instant(), deadline)),
-                () -> readBack.after(plan, before));
+                answer -> readBack.after(plan, before, answer));
     }
 
     /** Stores what a confirmed change has deleted and released. Returns why the device has to be compared before it gets more. */

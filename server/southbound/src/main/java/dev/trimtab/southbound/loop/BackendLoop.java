@@ -66,7 +66,7 @@ public final class BackendLoop {
                 next.rounds.wake();
                 next.comparisons.request(Watch.Due.LOOK);
             }
-            case Event.SystemsReported(List<SystemHealth> systems) -> next.status.systems(systems);
+            case Event.SystemsReported(List<SystemHealth> systems) -> next.comparisons.systemsReported(systems);
             case Event.ChangedByOthers(Authors authors, Duration lag) -> next.comparisons.changedByOthers(authors, lag);
             case Event.EventsReported(String absence) -> next.comparisons.eventsReported(absence);
             case Event.TimerFired(Command.Timer timer) -> {

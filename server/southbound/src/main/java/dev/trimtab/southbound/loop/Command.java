@@ -55,7 +55,7 @@ public sealed interface Command {
     record StoreLostSession(List<TargetSnapshot> unconfirmed) implements Store {}
 
     /** Records that an observed device has shown a configuration. */
-    record StoreObserved(TargetSnapshot found) implements Store {}
+    record StoreObserved(TargetSnapshot found, Evidence evidence) implements Store {}
 
     /** A part of a round. One runs at a time. It may also end with {@link Event.Refused}, {@link Event.Unavailable} or {@link Event.StoreFailed}. */
     sealed interface OfRound extends Command {}

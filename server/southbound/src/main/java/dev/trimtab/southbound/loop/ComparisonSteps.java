@@ -10,6 +10,8 @@ import dev.trimtab.core.target.ConnectionSettings.Drift.Policy;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
+import dev.trimtab.southbound.apply.Basis;
+import dev.trimtab.southbound.apply.Evidence;
 import dev.trimtab.southbound.backend.Authors;
 import dev.trimtab.southbound.drift.Checked;
 import dev.trimtab.southbound.drift.Drift;
@@ -168,7 +170,9 @@ final class ComparisonSteps {
             request(Due.LOOK);
         } else if (verdict instanceof Verdict.Doubt) {
             request(Due.CHECK);
-        } else if (isRequested || (!isActing && next.status.get().differs())) {
+        } else if (isRequested
+                || (!isActing && next.status.get().differs())
+                || next.status.get().verdict().equals(new Verdict.Doubt(Verdict.NEW_SESSION))) {
             request(Due.LOOK);
         }
         isActing = false;
@@ -216,9 +220,20 @@ final class ComparisonSteps {
     }
 
     /** A new session has compared the device by itself. */
-    void greeted(Coverage found, List<Edit> differences) {
-        coverage = found;
-        events = events.compared(differences);
+    void greeted(Coverage covered, Observed.Compared found) {
+        coverage = covered;
+        events = events.compared(found.edits());
+        next.status.greeted(Drift.of(found, next.now, _ -> true));
+    }
+
+    /** An adapter says that a system is in sync as soon as it answers again, but it may have come back with anything. */
+    void systemsReported(List<SystemHealth> systems) {
+        Set<String> away = Set.copyOf(next.status.get().systems(SystemHealth::isAway));
+        next.status.systems(systems);
+        if (systems.stream().anyMatch(one -> !one.isAway() && away.contains(one.name()))) {
+            unverified(Verdict.RETURNED);
+            request(Due.CHECK);
+        }
     }
 
     void on(Event.OfComparison result) {
@@ -428,13 +443,14 @@ final class ComparisonSteps {
     private void deviceRead(Event.DeviceRead read) {
         TargetSnapshot found = read.found();
         if (found != null) {
+            var basis = new Basis.Compared(Drift.of(read.compared(), next.now, _ -> true));
             if (!next.sent.isConfirmed(found)) {
                 next.sent = next.sent.confirming(found);
-                next.run(new Command.StoreObserved(found));
+                next.run(new Command.StoreObserved(found, Evidence.from(basis)));
             }
             next.backlog = next.backlog.confirmed(found.revision());
             if (next.status.get().isConnected()) {
-                next.status.applied(found.revision(), new Verdict.Proof(), false);
+                next.status.applied(found.revision(), new Verdict.Proof(basis, false), false);
             }
         }
         coverage = read.coverage();
@@ -455,8 +471,7 @@ final class ComparisonSteps {
         if (!found.unknown().isEmpty()) {
             next.status.unverified(new Unknown(Cause.NOT_SHOWN, StateReport.notShown(found.unknown())));
         }
-        next.status.compared(
-                drift.count(), found.additions().size(), last.authors(), awaitsPolicy(drift), run().doubts());
+        next.status.compared(drift, found.additions().size(), last.authors(), awaitsPolicy(drift), run().doubts());
         return drift;
     }
 

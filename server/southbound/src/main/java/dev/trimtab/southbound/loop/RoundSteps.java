@@ -7,6 +7,7 @@ import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
+import dev.trimtab.southbound.apply.Basis;
 import dev.trimtab.southbound.apply.Evidence;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
@@ -263,15 +264,17 @@ final class RoundSteps {
                 && found.isConclusive()
                 && found.correctable(Correction.AUTOMATIC).isEmpty()) {
             known = known.found(next.sent.confirmed().orElse(null));
-            next.comparisons.greeted(
-                    next.sent.confirmed().isPresent() ? check.coverage() : Coverage.NONE, found.edits());
+            next.comparisons.greeted(next.sent.confirmed().isPresent() ? check.coverage() : Coverage.NONE, found);
             doubt = next.status.get().differs() || !found.edits().isEmpty() ? Unknown.UNCOMPARED : null;
         } else {
             known = known.found(null);
             boolean isFirst = isDevice()
                     && !next.policy().isExclusive()
                     && next.sent.snapshots().isEmpty();
-            doubt = (next.policy().correctsDrift() || isFirst) && !greeted.hasDeletions()
+            // An adapter acknowledges the objects that it has sent before without a look at its systems.
+            boolean isSpared =
+                    session.traits().hasSystems() && !next.sent.snapshots().isEmpty();
+            doubt = (next.policy().correctsDrift() || isFirst) && !greeted.hasDeletions() && !isSpared
                     ? Objects.requireNonNullElse(doubt, Verdict.UNWRITTEN)
                     : Verdict.RECONNECTED;
         }
@@ -368,7 +371,7 @@ final class RoundSteps {
     /** A commit that was confirmed while the device was away still gets a timer. The server confirms it there if the device goes on answering. */
     private void write(Attempt attempt) {
         if (!attempt.isWrite()) {
-            confirmed(attempt, Evidence.of(attempt.plan(), Evidence.Basis.PLAN));
+            confirmed(attempt, Evidence.of(attempt.plan(), new Basis.Unchanged(attempt.plan())));
             return;
         }
         Goal goal = attempt.goal();

@@ -14,13 +14,12 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The facts from which users learn how a backend is. {@link #sync} says {@code in-sync} only if a {@link Verdict} with a proof, or a
- * comparison, has left no doubt.
+ * The facts from which users learn how a backend is. {@link #sync} says {@code in-sync} only with a {@link Verdict.Proof}.
  *
  * @param isFailing whether the last request has failed. A retry, or a new connection, is no evidence that the backend works again
  * @param error the cause and the text of the last error
  * @param progress the backend's last message on an unfinished change; empty if there is none
- * @param doubt why it is not known what the backend has. A comparison that begins later clears it
+ * @param verdict the proof of all that the backend has, or why there is none. A comparison that begins later ends a doubt
  * @param doubts counts the reasons for doubt
  * @param awaitsLateSet whether a Set that got no answer may still overwrite something
  * @param differed when the device last showed something else than it had just confirmed
@@ -33,7 +32,7 @@ public record Status(
         Observed.@Nullable Unknown error,
         String progress,
         Revisions revisions,
-        Observed.@Nullable Unknown doubt,
+        Verdict verdict,
         long doubts,
         boolean awaitsLateSet,
         ShownState.@Nullable Comparison comparison,
@@ -48,7 +47,7 @@ public record Status(
             null,
             "",
             new Revisions(null, Revision.NONE, null),
-            null,
+            new Verdict.Doubt(Verdict.NEW_SESSION),
             0,
             false,
             null,
@@ -114,7 +113,7 @@ public record Status(
                 if (differs()) {
                     yield Sync.DRIFTED;
                 }
-                yield awaitsLateSet || doubt != null || worst == SystemHealth.Status.NOT_VERIFIED
+                yield awaitsLateSet || !(verdict instanceof Verdict.Proof) || worst == SystemHealth.Status.NOT_VERIFIED
                         ? Sync.NOT_VERIFIED
                         : revisions.isBehind() ? Sync.PENDING : Sync.IN_SYNC;
             }

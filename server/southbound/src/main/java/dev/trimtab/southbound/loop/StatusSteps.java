@@ -1,7 +1,9 @@
 package dev.trimtab.southbound.loop;
 
 import dev.trimtab.model.Revision;
+import dev.trimtab.southbound.apply.Basis;
 import dev.trimtab.southbound.backend.Authors;
+import dev.trimtab.southbound.drift.Drift;
 import dev.trimtab.southbound.loop.Status.Phase;
 import dev.trimtab.southbound.observe.Observed.Unknown;
 import dev.trimtab.southbound.state.Cause;
@@ -10,6 +12,7 @@ import dev.trimtab.southbound.state.SystemHealth;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Makes the next {@link Status} in one step. */
@@ -26,7 +29,7 @@ final class StatusSteps {
     private @Nullable Unknown error;
     private String progress;
     private Status.Revisions revisions;
-    private @Nullable Unknown doubt;
+    private Verdict verdict;
     private long doubts;
     private boolean awaitsLateSet;
     private ShownState.@Nullable Comparison comparison;
@@ -43,7 +46,7 @@ final class StatusSteps {
         error = status.error();
         progress = status.progress();
         revisions = status.revisions();
-        doubt = status.doubt();
+        verdict = status.verdict();
         doubts = status.doubts();
         awaitsLateSet = status.awaitsLateSet();
         comparison = status.comparison();
@@ -61,7 +64,7 @@ final class StatusSteps {
                 error,
                 phase == Phase.PENDING ? progress : "",
                 revisions,
-                doubt,
+                verdict,
                 doubts,
                 awaitsLateSet,
                 comparison,
@@ -88,6 +91,7 @@ final class StatusSteps {
     void connected() {
         isConnected = true;
         pending();
+        unverified(Verdict.NEW_SESSION);
     }
 
     /** The problem is empty where it is not known. */
@@ -103,9 +107,10 @@ final class StatusSteps {
     }
 
     /** @param isThreatened whether a Set that got no answer may still overwrite something of the revision */
-    void applied(Revision revision, Verdict verdict, boolean isThreatened) {
-        if (verdict instanceof Verdict.Doubt(Unknown why)) {
-            unverified(why);
+    void applied(Revision revision, Verdict ofChange, boolean isThreatened) {
+        switch (ofChange) {
+            case Verdict.Doubt(Unknown why) -> unverified(why);
+            case Verdict.Proof proof -> verdict = proof.isWhole() ? proof : verdict;
         }
         revisions = new Status.Revisions(revisions.intended(), revisions.committed(), revision);
         awaitsLateSet = isThreatened;
@@ -162,13 +167,26 @@ final class StatusSteps {
 
     /** Nothing says "in sync" until a comparison that begins from now on has found no difference. */
     void unverified(Unknown why) {
-        doubt = why;
+        verdict = new Verdict.Doubt(why);
         doubts++;
         error = phase == Phase.CONFIRMED ? shownDoubt() : error;
     }
 
+    /** No comparison runs while a system is not in sync, and that system's entry says why. */
     private @Nullable Unknown shownDoubt() {
-        return awaitsLateSet ? LATE_SET : doubt;
+        if (awaitsLateSet) {
+            return LATE_SET;
+        }
+        return verdict instanceof Verdict.Doubt(Unknown why)
+                        && (why.cause() != Cause.UNCOMPARED
+                                || systems.stream().allMatch(one -> one.status() == SystemHealth.Status.IN_SYNC))
+                ? why
+                : null;
+    }
+
+    /** The first comparison of a session has found nothing to correct. */
+    void greeted(Drift found) {
+        verdict = found.count() == 0 ? new Verdict.Proof(new Basis.Compared(found), true) : verdict;
     }
 
     void differed() {
@@ -176,19 +194,20 @@ final class StatusSteps {
     }
 
     /** The backend was compared with what it was given, in a run that began after so many doubts. */
-    void compared(int differences, int additions, Authors authors, boolean awaitsPolicy, long doubtsBefore) {
-        comparison = new ShownState.Comparison(now, differences, additions, authors.claim(), awaitsPolicy);
+    void compared(Drift found, int additions, Authors authors, boolean awaitsPolicy, long doubtsBefore) {
+        comparison = new ShownState.Comparison(now, found.count(), additions, authors.claim(), awaitsPolicy);
         contact = now;
-        if (doubts == doubtsBefore && doubt != null) {
-            doubt = null;
-            error = phase == Phase.CONFIRMED ? shownDoubt() : error;
+        if (doubts == doubtsBefore) {
+            boolean hadDoubt = verdict instanceof Verdict.Doubt;
+            verdict = new Verdict.Proof(new Basis.Compared(found), true);
+            error = hadDoubt && phase == Phase.CONFIRMED ? shownDoubt() : error;
         }
     }
 
     /** A read of an observed device has ended. Nothing is pending there, so its drift and doubt decide the state. */
     void observed(String problem) {
         if (isConnected) {
-            error = get().differs() && doubt == null ? error : shownDoubt();
+            error = get().differs() && verdict instanceof Verdict.Proof ? error : shownDoubt();
             phase = Phase.CONFIRMED;
             isFailing = false;
             problem(problem);
@@ -196,6 +215,8 @@ final class StatusSteps {
     }
 
     void systems(List<SystemHealth> reported) {
+        boolean showsDoubt = phase == Phase.CONFIRMED && Objects.equals(error, shownDoubt());
         systems = reported;
+        error = showsDoubt ? shownDoubt() : error;
     }
 }

@@ -1,6 +1,7 @@
 package dev.trimtab.southbound.loop;
 
 import dev.trimtab.core.log.TargetResult;
+import dev.trimtab.southbound.apply.Basis;
 import dev.trimtab.southbound.apply.Evidence;
 import dev.trimtab.southbound.observe.Observed;
 import dev.trimtab.southbound.plan.Plan;
@@ -9,9 +10,14 @@ import dev.trimtab.southbound.state.StateReport;
 import org.jspecify.annotations.Nullable;
 
 /** Says whether a backend that has confirmed a change is known to have its whole configuration. */
-sealed interface Verdict {
-    /** It builds on a comparison, or on a whole configuration that was sent in this session, and on the evidence of each change since. */
-    record Proof() implements Verdict {}
+public sealed interface Verdict {
+    /**
+     * An answer of the backend, by which it is known what the backend has. If that is a comparison, it may show drift.
+     *
+     * @param isWhole whether it covers all of it: a comparison, or a whole configuration that was sent in this session. The proof of one
+     *     change only keeps such a proof valid
+     */
+    record Proof(Basis basis, boolean isWhole) implements Verdict {}
 
     /** The backend is {@code not-verified} until a comparison has found no difference. */
     record Doubt(Observed.Unknown why) implements Verdict {}
@@ -20,6 +26,13 @@ sealed interface Verdict {
             new Observed.Unknown(Cause.UNCOMPARED, "a Set got no answer, and the backend has not been compared since");
     Observed.Unknown RECONNECTED =
             new Observed.Unknown(Cause.UNCOMPARED, "the backend has not been compared since it was connected");
+
+    /** No proof outlasts a session. The first round of the next one brings a proof, or a doubt of its own. */
+    Observed.Unknown NEW_SESSION =
+            new Observed.Unknown(Cause.UNCOMPARED, "the backend has not been compared in this session");
+
+    Observed.Unknown RETURNED =
+            new Observed.Unknown(Cause.UNCOMPARED, "one of its systems was away, and has not been compared since");
 
     Observed.Unknown ROLLED_BACK = new Observed.Unknown(
             Cause.UNCOMPARED, "the device has rolled a commit back, and has not been compared since");
@@ -56,8 +69,9 @@ sealed interface Verdict {
                         .anyMatch(one -> !one.model().equals(plan.to().model()))) {
             return new Doubt(RECONNECTED); // it got only what its migration changes
         }
-        if (evidence.status() == TargetResult.Status.APPLIED && !leavesDrift(plan)) {
-            return new Proof();
+        Basis basis = evidence.basis();
+        if (basis != null && evidence.isApplied() && !leavesDrift(plan)) {
+            return new Proof(basis, UNWRITTEN.equals(earlier));
         }
         return new Doubt(Observed.Unknown.UNCOMPARED);
     }

@@ -4,7 +4,6 @@ import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.log.Leadership;
 import dev.trimtab.core.log.Outcomes;
 import dev.trimtab.core.log.ResultStore;
-import dev.trimtab.core.log.Skipped;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.runtime.controller.Controller;
 import dev.trimtab.engine.failure.FailureException;
@@ -21,7 +20,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -173,7 +171,7 @@ public final class Results implements Controller, Leadership {
     /** One that the store cannot take keeps no other from being recorded. */
     private void record(List<TargetResult> results) {
         try {
-            store.record(results.stream().flatMap(Results::notes).toList());
+            store.record(results.stream().flatMap(TargetResult::stored).toList());
         } catch (FailureException e) {
             throw e;
         } catch (RuntimeException e) {
@@ -183,20 +181,6 @@ public final class Results implements Controller, Leadership {
                 log.atError().addKeyValue("result", results).setCause(e).log("a backend's answer cannot be recorded");
             }
         }
-    }
-
-    /** An acceptance and what is known of its delivery are recorded together, so that nobody sees the first alone. */
-    private static Stream<TargetResult> notes(TargetResult result) {
-        if (result.isIsolated()
-                || (result.status() != TargetResult.Status.PENDING
-                        && result.status() != TargetResult.Status.NOT_VERIFIED)) {
-            return Stream.of(result);
-        }
-        var accepted = new TargetResult(
-                result.backend(), result.index(), result.revision(), TargetResult.Status.APPLIED, result.time(), "");
-        return Stream.of(
-                accepted.skipping(result.skipped()),
-                result.skipping(Skipped.NONE).isolated());
     }
 
     private void tell() {

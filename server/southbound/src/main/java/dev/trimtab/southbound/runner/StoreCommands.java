@@ -8,6 +8,7 @@ import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Revision;
+import dev.trimtab.southbound.apply.Evidence;
 import dev.trimtab.southbound.hold.HoldRecord;
 import dev.trimtab.southbound.hold.Holds;
 import dev.trimtab.southbound.loop.Command;
@@ -39,9 +40,9 @@ public record StoreCommands(BackendId id, Holds holds, TrustedDevice trusted, Re
                         .map(sent -> result(sent, TargetResult.Status.NOT_VERIFIED, LOST)
                                 .isolated())
                         .toList());
-            case Command.StoreObserved(TargetSnapshot found) -> {
+            case Command.StoreObserved(TargetSnapshot found, Evidence evidence) -> {
                 if (requireNonNull(lease).isOurs() && found.transaction() > 0) {
-                    results.add(List.of(result(found, TargetResult.Status.APPLIED, "")
+                    results.add(List.of(result(found, evidence.status(), evidence.remark())
                             .skipping(Skipped.before(found.revision(), List.of(found.revision())))));
                 }
             }

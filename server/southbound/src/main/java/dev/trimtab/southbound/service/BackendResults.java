@@ -137,7 +137,7 @@ public record BackendResults(Backends backends, ReadService reads, TransactionSe
     private TargetResult asOfNow(TargetResult last) {
         TargetId target = last.target();
         boolean isRefusing = any(target, Status::hasRefused);
-        if (last.status() != TargetResult.Status.APPLIED || !(isRefusing || any(target, Status::differs))) {
+        if (!last.isApplied() || !(isRefusing || any(target, Status::differs))) {
             return last;
         }
         return new TargetResult(

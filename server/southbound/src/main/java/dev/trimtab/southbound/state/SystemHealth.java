@@ -96,6 +96,10 @@ public record SystemHealth(
         return Cause.of(leaves.getOrDefault("cause", "")) == Cause.ANOTHER;
     }
 
+    public boolean isAway() {
+        return status == Status.UNREACHABLE || isAnother();
+    }
+
     /** An adapter of its own process may say anything, and one wrong entry must not hide the system's status. */
     private static List<Map<String, String>> alarms(JsonNode list) {
         Map<String, Map<String, String>> byName = new TreeMap<>();

@@ -8,6 +8,7 @@ import static dev.trimtab.southbound.check.Plants.statements;
 import static dev.trimtab.southbound.check.Plants.status;
 
 import dev.trimtab.core.target.ConnectionSettings.Drift.Policy;
+import dev.trimtab.southbound.apply.Basis;
 import dev.trimtab.southbound.apply.Evidence;
 import dev.trimtab.southbound.check.Statement.Content;
 import dev.trimtab.southbound.check.Statement.Source;
@@ -202,8 +203,7 @@ record PlantedFault(String name, Shape shape, Policy policy, String rule, Plant 
                         MISSING,
                         Plants.event(
                                 Event.Saved.class,
-                                saved -> new Event.Verified(
-                                        saved.attempt(), Evidence.from(Evidence.Basis.ACKNOWLEDGEMENT)))),
+                                saved -> new Event.Verified(saved.attempt(), acknowledged(saved.attempt())))),
                 new PlantedFault(
                         "a skipped read-back",
                         Shape.LEAF,
@@ -211,7 +211,8 @@ record PlantedFault(String name, Shape shape, Policy policy, String rule, Plant 
                         Plants.event(
                                 Event.Accepted.class,
                                 accepted -> new Event.Accepted(
-                                        accepted.write(), Evidence.from(Evidence.Basis.ACKNOWLEDGEMENT)))),
+                                        accepted.write(),
+                                        acknowledged(accepted.write().attempt())))),
                 new PlantedFault(
                         "a refusal that is taken at its word",
                         Shape.LEAF,
@@ -235,6 +236,10 @@ record PlantedFault(String name, Shape shape, Policy policy, String rule, Plant 
                         Shape.LEAF,
                         "8 applied, but",
                         Plants.without(Command.StoreRevisions.class)));
+    }
+
+    private static Evidence acknowledged(Attempt attempt) {
+        return Evidence.from(new Basis.Acknowledged(attempt.to().revision()));
     }
 
     private static Event trusting(Event.Greeted greeted) {

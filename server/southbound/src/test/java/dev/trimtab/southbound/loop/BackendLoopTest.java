@@ -11,6 +11,7 @@ import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.apply.Basis;
 import dev.trimtab.southbound.apply.Evidence;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendChange;
@@ -29,6 +30,7 @@ import dev.trimtab.southbound.plan.Route;
 import dev.trimtab.southbound.records.ManagementPolicy;
 import dev.trimtab.southbound.records.SentRevisions;
 import dev.trimtab.southbound.state.Sync;
+import dev.trimtab.southbound.state.SystemHealth;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
@@ -111,6 +113,54 @@ class BackendLoopTest {
     }
 
     @Test
+    void systemThatWasAwayIsComparedBeforeItsAdapterIsInSync() {
+        confirm(write());
+        compare();
+        report(SystemHealth.Status.UNREACHABLE);
+
+        report(SystemHealth.Status.IN_SYNC);
+
+        assertThat(state.status().sync()).isEqualTo(Sync.NOT_VERIFIED);
+        assertThat(commands).contains(new Command.BeginComparison());
+        compare();
+        assertThat(state.status().sync()).isEqualTo(Sync.IN_SYNC);
+        assertThat(state.status().error()).isNull();
+    }
+
+    @Test
+    void systemThatOnlyWaitsForAChangeNeedsNoComparison() {
+        confirm(write());
+        compare();
+        report(SystemHealth.Status.WAITING);
+
+        report(SystemHealth.Status.IN_SYNC);
+
+        assertThat(state.status().sync()).isEqualTo(Sync.IN_SYNC);
+    }
+
+    @Test
+    void noProofOutlastsItsSession() {
+        confirm(write());
+        compare();
+
+        step(new Event.SessionChanged(snapshot(2), 2, "", false));
+
+        assertThat(state.status().verdict()).isInstanceOf(Verdict.Doubt.class);
+    }
+
+    private void report(SystemHealth.Status status) {
+        step(new Event.SystemsReported(List.of(new SystemHealth("core", status, Map.of(), List.of(), List.of(), ""))));
+    }
+
+    /** Ends the comparison that has been asked for, without a difference. */
+    private void compare() {
+        step(new Event.ComparisonBegun(snapshot(2), 1));
+        step(new Event.Compared(
+                snapshot(2), Event.Check.of(Observed.Compared.of(List.of(), List.of(), List.of(), false)), ADAPTER));
+        step(new Event.ComparisonEnded(List.of()));
+    }
+
+    @Test
     void comparisonThatAWriteHasOvertakenIsNoEvidence() {
         step(new Event.ComparisonRequested(true));
         step(new Event.ComparisonBegun(snapshot(1), 1));
@@ -158,8 +208,10 @@ class BackendLoopTest {
     }
 
     private void confirm(Command.Write write) {
-        step(new Event.Accepted(write, Evidence.from(Evidence.Basis.ACKNOWLEDGEMENT)));
-        step(new Event.Noted(write.attempt(), Evidence.from(Evidence.Basis.ACKNOWLEDGEMENT), List.of(), null, ""));
+        Evidence evidence =
+                Evidence.from(new Basis.Acknowledged(write.attempt().to().revision()));
+        step(new Event.Accepted(write, evidence));
+        step(new Event.Noted(write.attempt(), evidence, List.of(), null, ""));
         step(new Event.Recorded(last(Command.RecordResults.class), true));
     }
 
