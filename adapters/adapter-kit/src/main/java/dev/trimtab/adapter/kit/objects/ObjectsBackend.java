@@ -256,6 +256,7 @@ public final class ObjectsBackend implements Backend {
             failed.put(target, now);
             refused.put(target, new RefusedChange(wanted, change, ledgers.of(target)));
             throw new BackendRefusedException(
+                    e.code(),
                     e.reason()
                             + (now.values().stream()
                                             .allMatch(one -> !one.refusedNodes().isEmpty())
