@@ -271,6 +271,7 @@ public final class Southbound implements Backends, AutoCloseable {
     public DeviceConfiguration read(TargetId target, String backend) {
         return one(target, backend)
                 .orElseThrow()
+                .imports()
                 .discover(targets.require(target).snapshot());
     }
 
@@ -324,7 +325,7 @@ public final class Southbound implements Backends, AutoCloseable {
                     stored,
                     stored.time(),
                     devices.stream()
-                            .flatMap(one -> one.gap(nodes).stream())
+                            .flatMap(one -> one.questions().gap(nodes).stream())
                             .findFirst()
                             .orElse(""),
                     devices.size() == 1
@@ -335,7 +336,7 @@ public final class Southbound implements Backends, AutoCloseable {
                             : Set.of());
         }
         return devices.size() == 1
-                ? devices.getFirst().read(stored, nodes, from)
+                ? devices.getFirst().questions().read(stored, nodes, from)
                 : AnswerSource.Data.of(
                         stored,
                         (devices.isEmpty() ? "it has no device" : "it has several devices")
@@ -351,7 +352,7 @@ public final class Southbound implements Backends, AutoCloseable {
     @Override
     public List<BackendPreview> previews(TargetChange change, TargetSnapshot present) {
         return controllers.of(present.target()).stream()
-                .flatMap(backend -> backend.previews(change, present).stream())
+                .flatMap(backend -> backend.questions().previews(change, present).stream())
                 .toList();
     }
 

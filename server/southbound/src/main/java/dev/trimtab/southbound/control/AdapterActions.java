@@ -32,7 +32,7 @@ final class AdapterActions {
             Optional<Path> path = action.among(offered.get());
             if (path.isPresent()) {
                 return Optional.of(call -> {
-                    controller.requireKnownDevice();
+                    controller.device().requireKnownDevice();
                     return call.output(backend.orElseThrow().call(path.get(), call));
                 });
             }

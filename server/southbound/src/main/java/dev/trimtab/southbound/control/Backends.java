@@ -96,7 +96,7 @@ public interface Backends extends AnswerSource {
     default Optional<Login> logIn(TargetId target) {
         return of(target).stream()
                 .filter(BackendController::isDevice)
-                .map(BackendController::logIn)
+                .map(one -> one.device().logIn())
                 .reduce((one, other) -> new Login(
                         Comparators.min(one.access, other.access),
                         one.failure.isEmpty() ? other.failure : one.failure));
@@ -146,7 +146,8 @@ public interface Backends extends AnswerSource {
 
     /** Whether each of its backends is known to undo an unconfirmed commit by itself. */
     default boolean hasRollbackTimers(TargetId target) {
-        return !of(target).isEmpty() && of(target).stream().allMatch(BackendController::hasRollbackTimer);
+        return !of(target).isEmpty()
+                && of(target).stream().allMatch(one -> one.device().hasRollbackTimer());
     }
 
     /** The target whose backend answers in place of one of this target's backends or systems. Not everybody may learn of it. */

@@ -69,7 +69,7 @@ public final class DeviceActions {
             throw new Failure.FailedPrecondition("the device is not saved: it is held, or only observed").asException();
         }
         try {
-            device.save();
+            device.device().save();
             return JsonNodeFactory.instance.objectNode();
         } catch (BackendRefusedException e) {
             throw new Failure.FailedPrecondition("the device is not saved: " + e.getMessage()).asException();
@@ -93,7 +93,7 @@ public final class DeviceActions {
                             + call.action().name())
                     .asException();
         }
-        chosen.requireKnownDevice();
+        chosen.device().requireKnownDevice();
         return chosen;
     }
 

@@ -51,7 +51,7 @@ public final class BackendEffects implements EffectSource {
         return target.equals(TargetId.SYSTEM)
                 || (!targets.backends(target).isEmpty()
                         && controllers.apply(target).stream()
-                                .anyMatch(one -> one.mayHaveEffects()
+                                .anyMatch(one -> one.adapter().mayHaveEffects()
                                         || KnownDrift.of(one).isPresent()));
     }
 
@@ -148,7 +148,7 @@ public final class BackendEffects implements EffectSource {
     /** An adapter's preview has no conflicts, so its drift stands for them. */
     private static List<Overwrite> driftInTheWay(
             BackendController adapter, TargetChange change, TargetSnapshot present) {
-        return switch (adapter.observe(adapter.confirmed().orElse(present))) {
+        return switch (adapter.questions().observe(adapter.confirmed().orElse(present))) {
             case Observed.Unknown failed -> unknown(failed.reason());
             case Observed.Compared found ->
                 Stream.concat(found.differences().map(Edit::path), found.unknown().stream())
@@ -174,7 +174,8 @@ public final class BackendEffects implements EffectSource {
     @Override
     public boolean mayHaveNotices(TargetId target) {
         return !targets.backends(target).isEmpty()
-                && controllers.apply(target).stream().anyMatch(BackendController::mayBeAdapter);
+                && controllers.apply(target).stream()
+                        .anyMatch(one -> one.adapter().mayBeAdapter());
     }
 
     @Override
@@ -183,12 +184,13 @@ public final class BackendEffects implements EffectSource {
         List<String> warnings = new ArrayList<>();
         List<Notices.Ineffective> ineffective = new ArrayList<>();
         for (BackendController controller : controllers.apply(target)) {
-            Backend.Forecast forecast =
-                    controller.mayBeAdapter() ? forecast(controller, before, after, isUndo) : Backend.Forecast.NONE;
+            Backend.Forecast forecast = controller.adapter().mayBeAdapter()
+                    ? forecast(controller, before, after, isUndo)
+                    : Backend.Forecast.NONE;
             forecast.warnings().forEach(text -> warnings.add(target + ": " + text));
             forecast.remarks()
-                    .forEach(one -> ineffective.add(
-                            new Notices.Ineffective(target, one.path(), one.status(), one.reason(), one.enforced())));
+                    .forEach(one -> ineffective.add(new Notices.Ineffective(
+                            target, one.path(), one.status().word(), one.reason(), one.enforced())));
         }
         return new Notices(warnings, List.of(), ineffective);
     }
@@ -197,7 +199,7 @@ public final class BackendEffects implements EffectSource {
     private static Backend.Forecast forecast(
             BackendController controller, TargetSnapshot before, TargetSnapshot after, boolean isUndo) {
         try {
-            return controller.awaitAdapter(START_WAIT).forecast(before, after, isUndo);
+            return controller.adapter().awaitAdapter(START_WAIT).forecast(before, after, isUndo);
         } catch (BackendRefusedException | BackendUnavailableException _) {
             return new Backend.Forecast(
                     List.of(),
@@ -211,12 +213,12 @@ public final class BackendEffects implements EffectSource {
             @Nullable TargetSnapshot after,
             boolean isUndo,
             boolean isUnconfirmed) {
-        if (!controller.mayHaveEffects()) {
+        if (!controller.adapter().mayHaveEffects()) {
             return List.of();
         }
         String name = controller.id().name();
         try {
-            EffectQuery query = controller.awaitAdapter(START_WAIT);
+            EffectQuery query = controller.adapter().awaitAdapter(START_WAIT);
             Backend.Features features = query.backend().features();
             if (!features.hasEffects()) {
                 return List.of();

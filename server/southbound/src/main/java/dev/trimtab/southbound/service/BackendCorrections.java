@@ -100,7 +100,7 @@ public record BackendCorrections(Backends backends, ReadService reads, Transacti
         Optional<List<Revocation>> revocations = revocations(visible, chosen);
         List<Revocation> withheld = request.access() == Access.WITHHOLD ? revocations.orElse(List.of()) : List.of();
         List<CorrectionPlan> plans = chosen.stream()
-                .map(one -> one.correctionPlan(present, withheld).keeping(ownHostKeys(one, present)))
+                .map(one -> one.questions().correctionPlan(present, withheld).keeping(ownHostKeys(one, present)))
                 .toList();
         boolean deletesMost = plans.stream().anyMatch(CorrectionPlan::deletesMost);
         Optional<List<Path>> revoked = revocations.map(all -> entries(visible, all));
@@ -140,7 +140,8 @@ public record BackendCorrections(Backends backends, ReadService reads, Transacti
         if (!request.mayDeleteMost()
                 && chosen.stream()
                         .filter(one -> ManagementPolicy.of(one.connection()).isExclusive() && one.isDevice())
-                        .anyMatch(one -> one.correctionPlan(visible.view().snapshot(), List.of())
+                        .anyMatch(one -> one.questions()
+                                .correctionPlan(visible.view().snapshot(), List.of())
                                 .deletesMost())) {
             throw new Failure.FailedPrecondition(Observed.Compared.tooManyDeletes(target)).asException();
         }
@@ -150,7 +151,7 @@ public record BackendCorrections(Backends backends, ReadService reads, Transacti
         for (BackendController one : chosen) {
             keepHostKeys(principal, one, visible.view().snapshot());
             if (one.status().systems(_ -> true).contains(request.trusted())) {
-                one.trust(request.trusted());
+                one.adapter().trust(request.trusted());
             }
         }
         List<BackendController> refusing = chosen.stream()
@@ -242,7 +243,7 @@ public record BackendCorrections(Backends backends, ReadService reads, Transacti
     /** The host keys of a device that may be a replacement, where the configuration has others. Blocks. */
     private static List<Path> ownHostKeys(BackendController backend, TargetSnapshot present) {
         return backend.isDevice() && backend.hold().mayBeAnother() && HostKeys.mayBeIn(present)
-                ? HostKeys.toKeep(present, backend.discover(present).snapshot(present))
+                ? HostKeys.toKeep(present, backend.imports().discover(present).snapshot(present))
                 : List.of();
     }
 

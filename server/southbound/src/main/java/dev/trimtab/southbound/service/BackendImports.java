@@ -268,7 +268,7 @@ public record BackendImports(Backends backends, ReadService reads, TransactionSe
             return commit.apply(change);
         }
         Optional<BackendController> source = backends.one(target, backend);
-        source.ifPresent(one -> one.prepareImport(plan.taken().json()));
+        source.ifPresent(one -> one.imports().prepareImport(plan.taken().json()));
         T result;
         try {
             result = commit.apply(change);
@@ -276,12 +276,13 @@ public record BackendImports(Backends backends, ReadService reads, TransactionSe
             boolean awaitsApproval = e.failure() instanceof Failure.ApprovalRequired required
                     && !required.request().isEmpty();
             if (!awaitsApproval) {
-                source.ifPresent(one -> one.prepareImport("{}"));
+                source.ifPresent(one -> one.imports().prepareImport("{}"));
             }
             throw e;
         }
         TargetSnapshot now = reads.read(principal, Action.READ, target).view().snapshot();
-        source.filter(BackendController::isDevice).ifPresent(one -> one.noteImport(now, paths));
+        source.filter(BackendController::isDevice)
+                .ifPresent(one -> one.imports().noteImport(now, paths));
         backends.of(target).stream()
                 .filter(one -> one.backend().flatMap(Backend::inspection).isPresent())
                 .forEach(one -> one.submit(new Event.ImportedFromAdapter()));
@@ -324,7 +325,7 @@ public record BackendImports(Backends backends, ReadService reads, TransactionSe
     public String importProgress(Principal principal, TargetId target, String backend) {
         reads.readToChangeAll(principal, target);
         return backends.one(target, backend)
-                .map(BackendController::importProgress)
+                .map(one -> one.imports().importProgress())
                 .orElse("");
     }
 

@@ -1,0 +1,112 @@
+package dev.trimtab.southbound.control;
+
+import dev.trimtab.core.command.Migrated;
+import dev.trimtab.core.command.TargetChange;
+import dev.trimtab.core.read.AnswerSource;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.model.MigrationNote;
+import dev.trimtab.model.Path;
+import dev.trimtab.southbound.backend.BackendRefusedException;
+import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.control.BackendController.Session;
+import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.drift.CorrectionPlan;
+import dev.trimtab.southbound.driver.BackendPreview;
+import dev.trimtab.southbound.hold.Hold;
+import dev.trimtab.southbound.observe.DeviceReadings;
+import dev.trimtab.southbound.observe.Observed;
+import dev.trimtab.southbound.observe.Revocation;
+import dev.trimtab.southbound.records.ManagementPolicy;
+import dev.trimtab.southbound.state.Cause;
+import java.util.List;
+import java.util.Optional;
+
+/** What one backend has, and what a change would make of it. No question changes the backend. */
+public record BackendQuestions(BackendController of) {
+    /** Blocks. */
+    public List<BackendPreview> previews(TargetChange change, TargetSnapshot present) {
+        if (of.connection().isObserved()) {
+            return List.of();
+        }
+        if (!change.model().equals(present.model().id())) {
+            return change.migrated()
+                    .filter(_ -> of.isDevice())
+                    .map(this::preview)
+                    .orElse(List.of());
+        }
+        try {
+            return of.hold().isOn()
+                    ? List.of(BackendPreview.unknown(of.id(), "the backend is held, and gets this when its hold ends"))
+                    : of.running().drivers().get().preview(change, present);
+        } catch (BackendRefusedException | BackendUnavailableException e) {
+            return List.of(BackendPreview.unknown(of.id(), String.valueOf(e.getMessage())));
+        }
+    }
+
+    private List<BackendPreview> preview(Migrated migration) {
+        String text = "";
+        if (migration.notes().stream().anyMatch(note -> note.kind() == MigrationNote.Kind.LOST)) {
+            text = "! over gNMI, the device loses the values that the new model lacks; over NETCONF they stay\n";
+        }
+        if (ManagementPolicy.of(of.connection()).deletesAdditions()) {
+            text += "! the device is held afterwards if the new model shows nodes that a correction would delete\n";
+        }
+        return text.isEmpty()
+                ? List.of()
+                : List.of(new BackendPreview(of.id().name(), "", BackendPreview.Outcome.CHANGE, text));
+    }
+
+    /** Compares the backend with a configuration, which it may not have got. Blocks. */
+    public Observed observe(TargetSnapshot present) {
+        return observe(present, of.hold().isOn());
+    }
+
+    private Observed observe(TargetSnapshot present, boolean isUnsent) {
+        return of.hold().isComparable()
+                ? Observed.of(() -> of.running().drivers().get().observe(present, isUnsent))
+                : new Observed.Unknown(Cause.UNRESTORED, "the target is not restored");
+    }
+
+    /**
+     * Blocks.
+     *
+     * @param withheld the access that is taken out of the configuration first
+     */
+    public CorrectionPlan correctionPlan(TargetSnapshot present, List<Revocation> withheld) {
+        Observed found = observe(
+                Nodes.written(present, withheld.stream().map(Revocation::edit).toList()),
+                of.hold().isOn() || !withheld.isEmpty());
+        Cause held = of.hold().reason().map(Hold.Reason::cause).orElse(null);
+        return CorrectionPlan.of(of.id().name(), found, of.shared().clock().instant(), held);
+    }
+
+    /** Why the stored configuration may not be all that the device has at some schema nodes. Does not block. */
+    public Optional<String> gap(List<Path> nodes) {
+        Session running = of.current().orElse(null);
+        if (running != null
+                && running.backend().session() != 0
+                && !of.hold().isOn()
+                && !running.drivers().parts().context().hasChangesWaiting()
+                && of.state().watch().findings().coverage().covers(nodes)) {
+            return Optional.empty();
+        }
+        return Optional.of("the answer covers only "
+                + (of.connection().isObserved() ? "the last import" : "what Trimtab manages") + ", and "
+                + (running == null || running.backend().session() == 0
+                        ? DeviceReadings.NOT_CONNECTED
+                        : (of.status().differs()
+                                        ? "the device has other values, perhaps in place of defaults"
+                                        : "the device may have more")
+                                + "; ask the devices (--devices)"));
+    }
+
+    public AnswerSource.Data read(TargetSnapshot stored, List<Path> nodes, AnswerSource.From from) {
+        Session running = of.current().orElse(null);
+        if (running == null) {
+            return AnswerSource.Data.unknown(DeviceReadings.NOT_CONNECTED);
+        }
+        return from == AnswerSource.From.DEVICE
+                ? running.readings().now(stored, nodes)
+                : running.readings().last(stored, nodes);
+    }
+}
