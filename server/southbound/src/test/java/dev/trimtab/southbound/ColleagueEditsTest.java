@@ -327,7 +327,8 @@ class ColleagueEditsTest {
     @Test
     void valueIsSavedAlthoughAnEarlierReadHasTimedOut() {
         router.device().readsTimeOut = true;
-        router.set("/net/port[name=bare]/text", "'x'");
+        router.server.commit(ConfiguredRouter.update("/net/port[name=bare]/text", "'x'"));
+        router.awaitState("unreachable");
         router.device().readsTimeOut = false;
 
         router.undo(router.set(PORT + "/mtu", "9000"));

@@ -69,6 +69,16 @@ final class ConfiguredRouter implements AutoCloseable {
                   leaf text { type string; }
                   leaf enabled { type boolean; default true; }
                   choice address { container dhcp { leaf client { type string; } } leaf fixed { type string; } }
+                  list unit {
+                    key index;
+                    leaf index { type uint8; }
+                    container config { leaf index { type uint8; } leaf text { type string; } }
+                    list address {
+                      key ip;
+                      leaf ip { type leafref { path "../config/ip"; } }
+                      container config { leaf ip { type string; } leaf prefix-length { type uint8; } }
+                    }
+                  }
                 }
                 list rule { key id; ordered-by user; leaf id { type word; } leaf action { type word; } }
                 list policy {
@@ -184,6 +194,12 @@ final class ConfiguredRouter implements AutoCloseable {
         server.commitAllowing(
                 DestructiveEffect.Kind.DELETE,
                 TestServer.update(TargetId.SYSTEM, ENTRY + "/connection/" + leaf, json(value)));
+    }
+
+    /** Returns when the connection with that setting is made. */
+    void switchReadBackOff() {
+        setting("read-back", "false");
+        await().atMost(LONG).until(() -> !device().settings().drift().readsBack());
     }
 
     static Operation update(String path, String value) {

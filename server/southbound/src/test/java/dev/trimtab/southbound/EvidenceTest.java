@@ -177,15 +177,16 @@ class EvidenceTest {
     }
 
     @Test
-    void moveIsRefusedWhereItCouldDeleteWhatOthersHaveConfigured() {
+    void moveWaitsWhereItCouldDeleteWhatOthersHaveConfigured() {
         FakeBackend device = add("\"drift\":\"report\"");
         result(rule("a"), rule("b"));
         device.conceal();
 
-        TargetResult answer = result(delete("/ports/rule[id=a]"), rule("a"));
+        int sets = device.changes().size();
+        server.commit(delete("/ports/rule[id=a]"), rule("a"));
 
-        assertThat(answer.status()).isEqualTo(TargetResult.Status.REFUSED);
-        assertThat(answer.message()).contains("the order of /ports/rule cannot be changed");
+        awaitState("pending", "waits until the device can be read");
+        assertThat(device.changes()).hasSize(sets);
     }
 
     @Test

@@ -88,6 +88,10 @@ public final class FakeBackend implements Backend {
     final AtomicInteger exchanges = new AtomicInteger();
     volatile Habits habits = Habits.STANDARD;
     volatile boolean readsTimeOut;
+
+    /** So many of the next reads are refused. */
+    final AtomicInteger refusedReads = new AtomicInteger();
+
     volatile String identity = "";
 
     /** The JSON of its state, by the name of the top node. */
@@ -239,6 +243,10 @@ public final class FakeBackend implements Backend {
         concealed = true;
     }
 
+    void reveal() {
+        concealed = false;
+    }
+
     /** What it says in Capabilities, from the next session on. */
     void has(Module... some) {
         modules = List.of(some);
@@ -250,7 +258,8 @@ public final class FakeBackend implements Backend {
     }
 
     /** Who follows what it reports at {@code path}; null while nobody does. */
-    @Nullable ReportListener follower(String path) {
+    @Nullable
+    ReportListener follower(String path) {
         return followers.get(Path.parse(path));
     }
 
@@ -416,7 +425,7 @@ public final class FakeBackend implements Backend {
         if (overflows) {
             throw new StackOverflowError();
         }
-        if (concealed) {
+        if (concealed || refusedReads.getAndUpdate(left -> Math.max(0, left - 1)) > 0) {
             throw new BackendRefusedException("it has no Get");
         }
         Instance node = PathResolver.resolve(model, at);

@@ -3,6 +3,7 @@ package dev.trimtab.southbound;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.RollbackCommand;
@@ -83,7 +84,9 @@ class OrderedEntriesTest {
         CommitResult change = router.set(ACTION, "'drop'");
         router.device().conceal();
 
-        assertThat(router.result(router.undo(change)).message()).contains("only a part of /net/rule[id=1]");
+        router.server.service().rollbacks().rollBack(TestServer.ADMIN, change.index(), "", false);
+
+        router.awaitState("pending", "waits until the device can be read");
         assertThat(router.device().at(ACTION)).isEqualTo("\"drop\"");
     }
 
@@ -93,7 +96,7 @@ class OrderedEntriesTest {
         CommitResult change = router.set(ACTION, "'drop'");
         router.device().conceal();
 
-        var request = new RollbackCommand(TestServer.ADMIN, change.index(), "", "", false);
+        var request = RollbackCommand.automatic(Source.COMPENSATION, TestServer.ADMIN, change.index(), "");
         router.delivered(router.server
                 .service()
                 .commit(router.server.service().rollbacks().undoing(request, true)));

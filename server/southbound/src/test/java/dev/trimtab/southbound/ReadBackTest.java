@@ -434,9 +434,9 @@ class ReadBackTest {
     }
 
     @Test
-    void changeAtADeviceThatCannotBeReadIsNotVerified() throws InterruptedException {
+    void changeThatCannotBeReadBackIsNotVerified() throws InterruptedException {
         add("'drift':'report'");
-        device().conceal();
+        device().habit = FakeBackend::conceal;
 
         assertThat(outcome(user("ann")))
                 .extracting(TargetResult::status, TargetResult::message)
@@ -446,8 +446,9 @@ class ReadBackTest {
     @Test
     void readWithoutAnAnswerDelaysOneChangeOnly() throws InterruptedException {
         add("'drift':'report'");
-        device().readsTimeOut = true;
+        device().habit = device -> device.readsTimeOut = true;
         assertThat(outcome(user("ann")).status()).isEqualTo(Status.NOT_VERIFIED);
+        device().habit = _ -> {};
 
         device().readsTimeOut = false;
 

@@ -160,10 +160,17 @@ class ResyncTest {
     }
 
     @Test
-    void deviceThatCannotBeReadGetsEverything() {
+    void deviceThatCannotBeReadGetsEverythingAfterARead() {
         add("correct", false);
 
         FakeBackend device = newReconciler(FakeBackend::conceal);
+
+        await().atMost(Duration.ofMinutes(1))
+                .ignoreExceptions()
+                .untilAsserted(() -> assertThat(server.json(TargetId.SYSTEM, ENTRY + "/state", Content.STATE))
+                        .contains("waits until the device can be read"));
+        assertThat(device.told()).isEmpty();
+        device.reveal();
 
         await().until(() -> device.told().toString().contains("1500"));
     }

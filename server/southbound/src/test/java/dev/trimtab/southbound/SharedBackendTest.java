@@ -11,6 +11,7 @@ import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.transaction.TestModels;
 import dev.trimtab.core.transaction.TestServer;
+import dev.trimtab.engine.schema.Content;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
@@ -179,9 +180,10 @@ class SharedBackendTest {
         applied(update("/ports/port[name=p1]", port("p1", "\"mtu\":9000")));
         backend().conceal();
 
-        answered(TargetResult.Status.NOT_VERIFIED, delete("/ports/port[name=p1]"));
+        server.commit(delete("/ports/port[name=p1]"));
 
-        assertThat(backend().told()).last().isEqualTo("-/ports/port[name=p1]/config/mtu");
+        awaitUnread();
+        assertThat(backend().told()).noneMatch(operation -> operation.startsWith("-"));
     }
 
     @Test
@@ -275,15 +277,13 @@ class SharedBackendTest {
     }
 
     @Test
-    void changeThatIsRefusedBeforeItIsSentForgetsNothingThatHasToGo() throws InterruptedException {
+    void changeThatWaitsForAReadForgetsNothingThatHasToGo() throws InterruptedException {
         applied(rules("a", "b"), update("/vpn", "{\"key\":\"k\"}"));
         backend().conceal();
-        CommitResult moved = server.commit(
-                new Operation.Replace(SWITCH, Path.parse("/rule"), json("[{\"id\":\"b\"},{\"id\":\"a\"}]")));
-        assertThat(southbound.awaitResults(moved.index(), moved.revisions(), LONG))
-                .extracting(TargetResult::status)
-                .containsExactly(TargetResult.Status.REFUSED);
+        server.commit(new Operation.Replace(SWITCH, Path.parse("/rule"), json("[{\"id\":\"b\"},{\"id\":\"a\"}]")));
+        awaitUnread();
         away();
+        backend().reveal();
         server.commit(
                 new Operation.Replace(SWITCH, Path.parse("/rule"), json("[{\"id\":\"a\"},{\"id\":\"b\"}]")),
                 delete("/vpn"));
@@ -376,6 +376,14 @@ class SharedBackendTest {
         applied(update("/vpn/key", "\"l\""));
 
         assertThat(backend().configuration()).contains("p2");
+    }
+
+    private void awaitUnread() {
+        await().atMost(LONG)
+                .ignoreExceptions()
+                .untilAsserted(() -> assertThat(server.json(
+                                TargetId.SYSTEM, "/system/targets/target[name=" + SWITCH + "]/state", Content.STATE))
+                        .contains("waits until the device can be read"));
     }
 
     private void away() {

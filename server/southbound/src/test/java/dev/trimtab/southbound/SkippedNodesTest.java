@@ -140,8 +140,11 @@ class SkippedNodesTest {
         manage(true);
         router.device().conceal();
 
-        router.delivered(router.server.commit(delete("/net/rule[id=3]")));
+        router.server.commit(delete("/net/rule[id=3]"));
         router.southbound.correct(TestServer.ADMIN, ROUTER, false);
+        router.awaitState("waits until the device can be read");
+        assertThat(router.device().configuration()).contains(LONG, "\"3\"");
+        router.device().reveal();
         router.set("/net/host", "'r9'");
 
         assertThat(router.device().configuration()).contains(LONG, "r9");

@@ -138,12 +138,13 @@ class UndoTest {
     }
 
     @Test
-    void failedReadBlocksNoChangeAndItsUndoDeletesNothing() {
+    void undoDeletesNothingAtADeviceWithoutReadBackThatCouldNotBeRead() {
+        router.switchReadBackOff();
         router.device().conceal();
 
         CommitResult change = router.set("/net/host", "'new'");
 
-        assertThat(router.result(change).status()).isEqualTo(Status.NOT_VERIFIED);
+        assertThat(router.result(change).status()).isEqualTo(Status.APPLIED);
         assertThat(router.result(router.undo(change)).message()).contains("left as it is", "/net/host");
         assertThat(router.device().at("/net/host")).isEqualTo("\"new\"");
     }

@@ -262,7 +262,20 @@ class DeviceProfilesTest {
         try (var device = new VendorDevice(vendor, model)) {
             connect(device.port(), "'profile':'standard'");
 
-            assertThat(change("update", PORT, "{'mtu':9000}").status()).isEqualTo(502);
+            clients.rest(
+                    "POST",
+                    "/api/v1/transactions",
+                    body("update", PORT, "{'mtu':9000}").replace('\'', '"'),
+                    "");
+
+            // Most of them refuse the read before the change.
+            await().atMost(PATIENCE).until(() -> {
+                JsonNode state = ok("GET", "/api/v1/targets/" + target, "").path("state");
+                return state.path("sync").asText().equals("refused")
+                        || (state.path("sync").asText().equals("pending")
+                                && state.path("last-error").asText().contains("connection/profile"));
+            });
+            assertThat(has(device.inside())).doesNotContain("9000");
         }
     }
 

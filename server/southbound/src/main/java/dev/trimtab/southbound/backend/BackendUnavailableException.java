@@ -8,6 +8,7 @@ public final class BackendUnavailableException extends Exception {
     private boolean unfinished;
     private boolean throttled;
     private boolean reset;
+    private boolean unread;
 
     /** The backend has answered that it cannot, or never got the request. */
     public BackendUnavailableException(String reason) {
@@ -39,6 +40,23 @@ public final class BackendUnavailableException extends Exception {
         var exception = new BackendUnavailableException(reason, true);
         exception.reset = true;
         return exception;
+    }
+
+    /**
+     * Nothing is sent, since the read before it has failed.
+     *
+     * @param hasAnswered whether the device has answered that read. The change is then unfinished
+     */
+    public static BackendUnavailableException unread(String reason, boolean hasAnswered) {
+        var exception = new BackendUnavailableException(reason);
+        exception.unfinished = hasAnswered;
+        exception.unread = true;
+        return exception;
+    }
+
+    /** Whether this exception was made by {@link #unread}. */
+    public boolean isUnread() {
+        return unread;
     }
 
     /** Whether this exception was made by {@link #reset}. */

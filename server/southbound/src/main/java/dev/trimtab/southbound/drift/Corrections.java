@@ -20,7 +20,12 @@ import org.jspecify.annotations.Nullable;
 /** Writes each correction of drift to the audit log, with the values that it overwrote. Passwords and secrets are left out. */
 public record Corrections(Audit audit, Principal timer) {
     public void record(
-            BackendId backend, LoadedModel model, List<Edit> all, @Nullable Principal requester, HashedLeaves hashed) {
+            BackendId backend,
+            LoadedModel model,
+            List<Edit> all,
+            @Nullable Principal requester,
+            HashedLeaves hashed,
+            AuditEvent.Outcome outcome) {
         List<String> lines = all.stream()
                 .limit(Drift.EDITS_MAX)
                 .map(edit -> "correct " + backend.target() + " " + SecretKeys.masked(model.root(), edit.path())
@@ -30,8 +35,7 @@ public record Corrections(Audit audit, Principal timer) {
         Principal by = Objects.requireNonNullElse(requester, timer);
         int unlisted = all.size() - lines.size();
         for (List<String> some : Lists.partition(lines, AuditEvent.WHAT_MAX)) {
-            audit.record(new AuditEvent(
-                    by, AuditEvent.Action.CHANGE, some, some.size() + unlisted, AuditEvent.Outcome.DONE, 0));
+            audit.record(new AuditEvent(by, AuditEvent.Action.CHANGE, some, some.size() + unlisted, outcome, 0));
             unlisted = 0;
         }
     }

@@ -203,16 +203,14 @@ public record DeviceCalls(DeliveryState state, ChangeSender sender, long term) {
     public Attempt plan(Command.MakePlan command, List<LoggedChange> changes, Attempt.@Nullable Timer timer)
             throws BackendRefusedException, BackendUnavailableException {
         Goal goal = command.goal();
-        DevicePlanner planner = planner();
-        Plan plan;
-        try {
-            plan = planner.plan(goal, changes, state.claimsOn(goal.to()), command.writesOldValues());
-        } catch (BackendRefusedException e) {
-            planner.reads().requireUnthrottled(); // the missing read may be the cause
-            throw e;
-        }
-        planner.reads().requireUnthrottled();
+        Plan plan = planner().plan(goal, changes, state.claimsOn(goal.to()), command.writesOldValues());
         boolean isWrite = !plan.change().isEmpty();
+        if (isWrite && !plan.isUnread() && state.policy().readsBack()) {
+            var _ = new ReadBack(state, plan.reads()).before(plan); // the write gets these answers again
+            if (plan.isUnread()) {
+                throw plan.reads().unread(state.policy());
+            }
+        }
         boolean hadDoubts = isWrite && plan.places().stream().anyMatch(state.memory()::hasDoubtsAbout);
         return new Attempt(goal, plan, changes, isWrite, hadDoubts, timer);
     }

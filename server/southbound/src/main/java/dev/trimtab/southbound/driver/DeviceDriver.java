@@ -243,6 +243,11 @@ public final class DeviceDriver implements Driver {
         return result;
     }
 
+    /** Shows which values of others a write without an answer may have overwritten. */
+    public void unanswered(Attempt attempt) {
+        notices.note(attempt.plan(), attempt.changes());
+    }
+
     /** A confirmed commit is refused as a whole. */
     private boolean isFinal(Goal goal) {
         return TimedCommits.deadline(context.marks(), goal.to()).isEmpty();

@@ -135,8 +135,13 @@ public sealed interface Command {
     /** Ends a refused attempt, and records its results if it {@code stands}: {@link Event.RefusalRecorded}. */
     record RecordRefusal(Refusal refusal, boolean stands) implements Recording {}
 
-    /** Finds out whether a failure is the backend's, or this node no longer leads: {@link Event.FailureExamined}. */
-    record ExamineFailure(BackendUnavailableException failure) implements OfRound {}
+    /**
+     * Finds out whether a failure is the backend's, or this node no longer leads: {@link Event.FailureExamined}.
+     *
+     * @param unconfirmed an attempt that a device may have carried out. What it overwrites is told at once, since no later read shows that
+     */
+    record ExamineFailure(
+            BackendUnavailableException failure, @Nullable Attempt unconfirmed) implements OfRound {}
 
     /**
      * Saves the device's configuration if that is due, and asks when there is more to do: {@link Event.RoundEnded}.

@@ -26,6 +26,7 @@ import dev.trimtab.southbound.plan.Plan;
 import dev.trimtab.southbound.plan.Restoration;
 import dev.trimtab.southbound.records.Results;
 import dev.trimtab.southbound.records.SentRevisions;
+import dev.trimtab.southbound.state.Cause;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -59,6 +60,7 @@ final class RoundSteps {
     private @Nullable TargetSnapshot suspect;
     private @Nullable Revision withoutOldValues;
     private @Nullable Revision probed;
+    private @Nullable Revision sentUnread;
 
     RoundSteps(Transition next, Delivery delivery) {
         this.next = next;
@@ -76,11 +78,22 @@ final class RoundSteps {
         suspect = delivery.suspect();
         withoutOldValues = delivery.withoutOldValues();
         probed = delivery.probed();
+        sentUnread = delivery.sentUnread();
     }
 
     Delivery get() {
         return new Delivery(
-                activity, session, known, doubt, failures, provisional, ofParts, suspect, withoutOldValues, probed);
+                activity,
+                session,
+                known,
+                doubt,
+                failures,
+                provisional,
+                ofParts,
+                suspect,
+                withoutOldValues,
+                probed,
+                sentUnread);
     }
 
     boolean isDevice() {
@@ -358,8 +371,25 @@ final class RoundSteps {
         }
     }
 
+    /** Whether an undo that was planned without a read leaves something to do. It is sent once, and is not confirmed before a read. */
+    private boolean awaitsRead(Attempt attempt) {
+        Goal goal = attempt.goal();
+        return next.policy().readsBack()
+                && attempt.plan().isUnread()
+                && (attempt.plan().awaitsRead()
+                        || goal.waiting().whole()
+                        || !next.late.due(goal.now()).isEmpty());
+    }
+
     private void planned(Attempt attempt) {
         Plan plan = attempt.plan();
+        if (awaitsRead(attempt)
+                && (!attempt.isWrite()
+                        || attempt.deadline() != null
+                        || attempt.to().revision().equals(sentUnread))) {
+            unavailable(plan.reads().unread(next.policy()));
+            return;
+        }
         if (plan.restoration().hasImport()
                 || !plan.restoration().drifted().isEmpty()
                 || !plan.leftBehind().isEmpty()) {
@@ -411,6 +441,12 @@ final class RoundSteps {
             next.status.differed();
         }
         Attempt attempt = write.attempt();
+        if (awaitsRead(attempt)) {
+            sentUnread = attempt.to().revision();
+            known = known.failed();
+            again();
+            return;
+        }
         if (write.deadline() == null) {
             confirmed(attempt, evidence);
             return;
@@ -483,6 +519,7 @@ final class RoundSteps {
         next.sent = next.sent.confirming(attempt.to());
         suspect = session.traits().isDevice() && !attempt.plan().corrected().isEmpty() ? attempt.to() : null;
         probed = null;
+        sentUnread = null;
         withoutOldValues = null;
         next.run(new Command.RecordResults(
                 noted, ofParts == null ? noted.evidence() : ofParts.and(noted.evidence()), isRepeated));
@@ -611,7 +648,7 @@ final class RoundSteps {
         if (failed.isLost() && attempt.deadline() == null) {
             probed = isTimed ? attempt.to().revision() : null;
         }
-        unavailable(failed.failure());
+        unavailable(failed.failure(), failed.isLost() && isDevice() ? attempt : null);
     }
 
     /** Some devices reset a call that they dislike. Such a call has ended, so it cannot arrive late. */
@@ -627,10 +664,14 @@ final class RoundSteps {
     }
 
     private void unavailable(BackendUnavailableException failure) {
+        unavailable(failure, null);
+    }
+
+    private void unavailable(BackendUnavailableException failure, @Nullable Attempt unconfirmed) {
         provisional = null;
-        known = known.failed();
+        known = failure.isUnread() ? known : known.failed();
         doubt = failure.isUnanswered() ? Verdict.UNANSWERED : doubt;
-        next.run(new Command.ExamineFailure(failure));
+        next.run(new Command.ExamineFailure(failure, unconfirmed));
     }
 
     private void failureExamined(Event.FailureExamined examined) {
@@ -641,6 +682,11 @@ final class RoundSteps {
             next.status.unfinished(reason);
         } else {
             next.status.unreachable(reason);
+        }
+        if (examined.isLeader()
+                && examined.failure().isUnread()
+                && examined.failure().isUnfinished()) {
+            next.status.problem(new Unknown(Cause.UNREADABLE, reason));
         }
         retry();
     }

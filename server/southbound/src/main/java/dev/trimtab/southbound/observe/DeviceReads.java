@@ -49,6 +49,8 @@ public final class DeviceReads {
     private final Backend backend;
     private final List<TargetSnapshot> sent;
 
+    /** Why a read has failed. The device is then asked nothing more. */
+    private @Nullable Exception failure;
     /** Whether a read has timed out. */
     private boolean isSilent;
 
@@ -94,25 +96,46 @@ public final class DeviceReads {
         return later;
     }
 
-    /** A read whose failure blocks no change; empty if the device cannot be read. A change waits for one timeout at most. */
+    /** Returns empty if the device cannot be read. The failure is noted, so that no change is sent after it. */
     public Optional<PresentTree> optional(Read<PresentTree> read) {
         try {
             return isSilent || throttling != null ? Optional.empty() : Optional.of(read.get());
         } catch (BackendRefusedException | BackendUnavailableException | RuntimeException e) {
-            if (e instanceof BackendUnavailableException failure && failure.isThrottled()) {
-                throttling = failure;
-                return Optional.empty();
-            }
-            isSilent = e instanceof BackendUnavailableException failure && failure.isUnanswered() && !failure.isReset();
-            log.atLevel(e instanceof BackendRefusedException ? Level.DEBUG : Level.WARN)
-                    .addKeyValue("target", id)
-                    .addKeyValue("reason", e.getMessage())
-                    .log("the device cannot be read at a change");
+            fail(e);
             return Optional.empty();
         }
     }
 
-    /** Fails if the device has throttled an optional read. It can be read later, so a change waits for that. */
+    private void fail(Exception cause) {
+        if (cause instanceof BackendUnavailableException unavailable && unavailable.isThrottled()) {
+            throttling = unavailable;
+        } else if (failure == null) {
+            failure = cause;
+            isSilent |= cause instanceof BackendUnavailableException lost && lost.isUnanswered() && !lost.isReset();
+            log.atLevel(cause instanceof RuntimeException ? Level.WARN : Level.DEBUG)
+                    .addKeyValue("target", id)
+                    .addKeyValue("reason", cause.getMessage())
+                    .log("the device cannot be read");
+        }
+    }
+
+    public boolean hasFailed() {
+        return failure != null;
+    }
+
+    /** Returns the reason why a change waits after a failed read. It says how to go on. */
+    public BackendUnavailableException unread(ManagementPolicy policy) {
+        return BackendUnavailableException.unread(
+                "the change waits until the device can be read ("
+                        + requireNonNull(failure).getMessage()
+                        + "). Check the rights of the server's account and connection/profile, or undo the change. "
+                        + (policy.readsBack()
+                                ? "A device that can never be read needs connection/read-back off"
+                                : "A device that nobody else configures needs no read with connection/exclusive on"),
+                !(failure instanceof BackendUnavailableException));
+    }
+
+    /** Fails if the device has throttled a read. It can be read later, so even an undo waits for that. */
     public void requireUnthrottled() throws BackendUnavailableException {
         if (throttling != null) {
             throw throttling;
@@ -274,6 +297,11 @@ public final class DeviceReads {
                                         .isPresent()));
     }
 
+    /** Whether the device has answered a read. */
+    public boolean hasAnswer() {
+        return touched != null || !answers.isEmpty() || !ofTops.isEmpty();
+    }
+
     /** Whether a read before writing has shown a node as configuration. */
     public boolean hasShown(Instance node) {
         return decoded.stream().anyMatch(present -> present.configures(node, areExact()));
@@ -383,6 +411,18 @@ public final class DeviceReads {
         return decode(intended.model(), at(node), intended.root()).isUnreadable(node.path());
     }
 
+    /** Whether the device has a node that the model lacks. A device refuses the read of what it does not know either. */
+    public boolean hasUnmodelled(Path node) throws BackendUnavailableException {
+        try {
+            return failure == null && !backend.read(node).isEmpty();
+        } catch (BackendRefusedException _) {
+            return false;
+        } catch (BackendUnavailableException e) {
+            fail(e);
+            throw e;
+        }
+    }
+
     /** Whether the device has a node. */
     public boolean has(Instance node, TargetSnapshot intended)
             throws BackendRefusedException, BackendUnavailableException {
@@ -419,36 +459,35 @@ public final class DeviceReads {
     List<Reading> read(Path path) throws BackendRefusedException, BackendUnavailableException {
         List<Reading> answer = answers.get(path);
         if (answer == null) {
-            try {
-                answer = backend.read(path);
-            } catch (BackendUnavailableException e) {
-                answer = readAbove(List.of(path), e);
-            }
+            answer = ask(List.of(path), () -> backend.read(path));
             answers.put(path, answer);
         }
         return answer;
     }
 
     private List<Reading> read(List<Path> paths) throws BackendRefusedException, BackendUnavailableException {
-        if (answers.keySet().containsAll(paths)) {
-            return readEach(paths);
-        }
-        try {
-            return backend.read(paths);
-        } catch (BackendUnavailableException e) {
-            return readAbove(paths, e);
-        }
+        return answers.keySet().containsAll(paths) ? readEach(paths) : ask(paths, () -> backend.read(paths));
     }
 
-    /** Some devices reset the read of what they do not have. That proves no absence, so the top nodes are read, and then the root. */
-    private List<Reading> readAbove(List<Path> paths, BackendUnavailableException failure)
+    /** Some devices refuse or reset the read of what they do not have. That proves no absence, so the nodes above are read. */
+    private List<Reading> ask(List<Path> paths, Read<List<Reading>> request)
             throws BackendRefusedException, BackendUnavailableException {
-        if (!failure.isReset() || paths.contains(Path.ROOT)) {
-            throw failure;
+        if (failure != null) {
+            throw new BackendRefusedException(String.valueOf(failure.getMessage()));
         }
-        return depth(paths) == 1
-                ? read(Path.ROOT)
-                : readEach(paths.stream().map(DeviceReads::top).distinct().toList());
+        try {
+            return request.get();
+        } catch (BackendRefusedException | BackendUnavailableException e) {
+            boolean isReset = e instanceof BackendUnavailableException lost && lost.isReset();
+            if (depth(paths) > 1 && (isReset || e instanceof BackendRefusedException)) {
+                return readEach(paths.stream().map(DeviceReads::top).distinct().toList());
+            }
+            if (depth(paths) == 1 && isReset) {
+                return read(Path.ROOT);
+            }
+            fail(e);
+            throw e;
+        }
     }
 
     private List<Reading> readEach(List<Path> paths) throws BackendRefusedException, BackendUnavailableException {

@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.observe;
 
+import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.json.Decoded;
 import dev.trimtab.engine.json.DeviceAttributes;
@@ -201,6 +202,13 @@ public final class PresentTree {
                 && config.choices().isEmpty();
         return tree.readNode(config != null && hasConfig ? node.id().node(config.id()) : node.id())
                 .isPresent();
+    }
+
+    /** As {@link #configures(Instance, boolean)}. Where our own entry has no {@code config} either, its key is all that can show. */
+    public boolean configures(Instance node, TargetSnapshot ours, boolean isExact) {
+        boolean hasOnlyKey = ours.read(node.id()).isPresent()
+                && !new PresentTree(ours.intended(), List.of()).configures(node, isExact);
+        return configures(node, isExact || hasOnlyKey);
     }
 
     /** The configuration at a node; empty if the device does not show it, or the model has none. */

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.Sets;
 import dev.trimtab.claims.Claims;
+import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.JsonWriter;
@@ -13,6 +14,7 @@ import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.Revision;
 import dev.trimtab.southbound.backend.BackendChange;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
@@ -58,12 +60,79 @@ public record DevicePlanner(DeliveryState state, DeviceReads reads, long term) {
      * @param changes those that lead to the goal. With an import among them, the device gets no more than the difference
      * @param writesOldValues false if the device has refused them
      * @throws BackendRefusedException if nothing may be written. Its message says how to go on
+     * @throws BackendUnavailableException if the change has to wait for a read. Source: ADR 182
      */
     public Plan plan(Goal goal, List<LoggedChange> changes, Claims claims, boolean writesOldValues)
             throws BackendRefusedException, BackendUnavailableException {
-        boolean repairs = !goal.followsSteps() && !state.sent().late().isEmpty();
-        return (repairs ? new DevicePlanner(new LateArrivals(state, reads).withoutUnseen(), reads, term) : this)
-                .planFromSent(goal, changes, claims, writesOldValues);
+        ManagementPolicy policy = state.policy();
+        try {
+            boolean repairs = !goal.followsSteps() && !state.sent().late().isEmpty();
+            Plan plan = (repairs
+                            ? new DevicePlanner(new LateArrivals(state, reads).withoutUnseen(), reads, term)
+                            : this)
+                    .planFromSent(goal, changes, claims, writesOldValues);
+            if (policy.readsBack() && !plan.change().isEmpty() && !reads.hasAnswer()) {
+                var _ = plan.isWhole()
+                        ? reads.all(List.of(plan.to()), plan.to())
+                        : reads.beforeWriting(plan.places(), plan.to());
+            }
+            reads.requireUnthrottled();
+            if (!reads.hasFailed() || !policy.readsBack()) {
+                return plan;
+            }
+        } catch (BackendRefusedException | BackendUnavailableException e) {
+            reads.requireUnthrottled();
+            if (!reads.hasFailed()) {
+                throw e;
+            }
+        }
+        return unread(goal, changes, claims, writesOldValues);
+    }
+
+    /** Plans undos from their saved values alone. Corrections and repairs are left out, since nobody knows what they would overwrite. */
+    private Plan unread(Goal goal, List<LoggedChange> changes, Claims claims, boolean writesOldValues)
+            throws BackendUnavailableException {
+        if (state.policy().readsBack() && areSavedUndos(changes, goal)) {
+            try {
+                Plan plan = new DevicePlanner(state.keepingLate(_ -> false), reads, term)
+                        .planFromSent(goal.withoutCorrection(), changes, claims, writesOldValues);
+                if (!plan.isWhole()) {
+                    return plan;
+                }
+            } catch (BackendRefusedException _) {
+                // It would lose values of others, which were not saved.
+            }
+        }
+        throw reads.unread(state.policy());
+    }
+
+    /**
+     * Whether some changes only take back what the device has got, or each other. The undo of an undo is a change like any other, and one
+     * that has to keep the edits of others needs to see them, unless it is automatic.
+     */
+    private boolean areSavedUndos(List<LoggedChange> changes, Goal goal) {
+        Set<Revision> undone =
+                changes.stream().map(change -> change.lineage().undone()).collect(Collectors.toSet());
+        List<LoggedChange> sent = changes.stream()
+                .filter(change -> !change.isImportAt(state.id()))
+                .toList();
+        return !sent.isEmpty()
+                && !goal.waiting().incomplete()
+                && changes.stream()
+                        .allMatch(change -> !change.isImportAt(state.id())
+                                || !change.lineage().isUndo()
+                                || !state.policy().adoptsDrift())
+                && sent.stream()
+                        .allMatch(change ->
+                                change.lineage().isUndo() ? isSavedUndo(change) : undone.contains(change.revision()));
+    }
+
+    private boolean isSavedUndo(LoggedChange undo) {
+        Lineage lineage = undo.lineage();
+        return (!lineage.keepsDrift() || lineage.isAutomatic())
+                && state.history().overwritten(lineage.undone()).isPresent()
+                && state.history().undoneBy(undo).stream()
+                        .noneMatch(change -> change.lineage().isUndo());
     }
 
     private Plan planFromSent(Goal goal, List<LoggedChange> changes, Claims claims, boolean writesOldValues)
@@ -113,16 +182,7 @@ public record DevicePlanner(DeliveryState state, DeviceReads reads, long term) {
         if (!rewritten.isEmpty()) {
             Restoration whole = restoration.lacking(rewritten, goal.to(), entries.overwrittenBy(gone, goal.to()));
             plan = write(
-                    whole.keeping(new KeptDrift(state, whole, reads).find(List.of())),
-                    claims,
-                    // An entry that could not be read may be there after all, with the values that the change deletes.
-                    options.deleting(
-                            plan.isUnread()
-                                    ? plan.removed().stream()
-                                            .filter(path -> Nodes.isWithin(path, gone))
-                                            .toList()
-                                    : List.of()),
-                    mayReplace);
+                    whole.keeping(new KeptDrift(state, whole, reads).find(List.of())), claims, options, mayReplace);
         }
         return plan.savingOrders(state)
                 .correcting(
@@ -192,7 +252,9 @@ public record DevicePlanner(DeliveryState state, DeviceReads reads, long term) {
     private Restoration restoration(Goal goal, List<LoggedChange> changes, Claims claims, boolean writesOldValues)
             throws BackendRefusedException, BackendUnavailableException {
         boolean hasImport = changes.stream().anyMatch(change -> change.isImportAt(state.id()));
-        Route route = Route.of(goal, state, hasImport || !state.policy().correctsDrift());
+        boolean isUnreadUndo = reads.hasFailed() && state.policy().readsBack();
+        Route route = Route.of(
+                goal, state, hasImport || isUnreadUndo || !state.policy().correctsDrift());
         var replay = new Replay(state, reads, route, changes);
         if (!goal.followsSteps()
                 && state.sent()

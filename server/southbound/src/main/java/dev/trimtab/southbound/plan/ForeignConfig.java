@@ -46,7 +46,7 @@ final class ForeignConfig {
                 .map(Violation::path)
                 .toList();
         if (!skipped.stream().allMatch(node -> isLocated(node, entry, before, present))
-                || !present.configures(entry, device.areExact())) {
+                || !present.configures(entry, before, device.areExact())) {
             return _ -> true;
         }
         List<Path> theirs = new Additions(before.model(), ours, present, device.areExact())

@@ -53,6 +53,12 @@ public record Goal(TargetSnapshot to, Backlog.Waiting waiting, boolean followsSt
         return List.copyOf(all.values());
     }
 
+    /** Returns this goal without the request for the whole configuration. */
+    Goal withoutCorrection() {
+        var changes = new Backlog.Waiting(steps(), waiting.newest(), waiting.incomplete(), false, null);
+        return new Goal(to, changes, followsSteps, known, now);
+    }
+
     /** Whether the backend has confirmed this revision before. */
     public boolean isRepeated(BackendContext context) {
         return context.sent().isConfirmed(to);

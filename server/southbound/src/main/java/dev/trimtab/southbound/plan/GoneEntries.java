@@ -12,7 +12,6 @@ import dev.trimtab.southbound.diff.ChangedPaths;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.diff.UserOrder;
 import dev.trimtab.southbound.observe.DeviceReads;
-import dev.trimtab.southbound.observe.PresentTree;
 import dev.trimtab.southbound.records.DeliveryState;
 import dev.trimtab.southbound.records.LoggedChange;
 import dev.trimtab.southbound.records.Overwritten.Kind;
@@ -49,11 +48,12 @@ final class GoneEntries {
     }
 
     /**
-     * The outermost of them. Where drift is corrected, a small configured entry that cannot be read counts as gone.
+     * The outermost of them.
      *
-     * @throws BackendRefusedException if the policy does not allow to write one of them again, if one was only partly imported, or if such an entry or one of an ordered list may be gone
+     * @throws BackendRefusedException if the policy does not allow to write one of them again, or if one was only partly imported
      */
-    Set<Path> in(Plan plan, TargetSnapshot configuration, List<LoggedChange> changes) throws BackendRefusedException {
+    Set<Path> in(Plan plan, TargetSnapshot configuration, List<LoggedChange> changes)
+            throws BackendRefusedException, BackendUnavailableException {
         if (plan.restoration().route().isWhole()
                 || state.policy().writesUnread()
                 || !Route.haveModel(plan.from(), plan.to())) {
@@ -78,36 +78,23 @@ final class GoneEntries {
                 .filter(entry -> !reads.hasShown(entry) && isSmall(to, entry))
                 .map(Instance::path)
                 .toList();
-        boolean isUnread = !unseen.isEmpty()
-                && reads.optional(() -> reads.beforeWriting(List.of(), unseen, to))
-                        .filter(reads::isUnderstood)
-                        .isEmpty();
-        if (!mayRewrite) {
-            requireReadRules(written, plan, changes);
+        if (!unseen.isEmpty()) {
+            var _ = reads.optional(() -> reads.beforeWriting(List.of(), unseen, to)); // one read for all of them
         }
-        List<Path> gone = ChangedPaths.outermost(
-                isUnread
-                        ? unseen.stream()
-                                .filter(entry -> state.policy().correctsDrift()
-                                        && !Nodes.at(configuration, entry).isEmpty())
-                                .toList()
-                        : written.stream()
-                                .flatMap(node -> around(node, plan.from()).stream())
-                                .toList());
+        if (reads.hasFailed()
+                && state.policy().readsBack()
+                && changes.stream().noneMatch(this::isAutomaticUndo)
+                && written.stream().flatMap(node -> sent(node, plan.from())).anyMatch(UserOrder::isEntry)) {
+            throw reads.unread(state.policy()); // the rule may be gone, and a part of one may match everything
+        }
+        List<Path> gone = ChangedPaths.outermost(written.stream()
+                .flatMap(node -> around(node, plan.from()).stream())
+                .toList());
         List<Path> configured = gone.stream()
                 .filter(entry -> !Nodes.at(configuration, entry).isEmpty())
                 .toList();
         Set<Path> partial = Set.copyOf(state.records().partial().paths());
-        if (isUnread && changes.stream().noneMatch(change -> isAutomaticUndo(change, changes))) {
-            List<Path> unknown = configured.stream()
-                    .filter(entry -> Nodes.isWithin(entry, partial))
-                    .toList();
-            if (!unknown.isEmpty()) {
-                throw unread(unknown);
-            }
-        } else if (!isUnread
-                && !configured.isEmpty()
-                && (!mayRewrite || configured.stream().anyMatch(partial::contains))) {
+        if (!configured.isEmpty() && (!mayRewrite || configured.stream().anyMatch(partial::contains))) {
             throw refusal(configured, configuration);
         }
         return Set.copyOf(gone);
@@ -134,40 +121,13 @@ final class GoneEntries {
                 + " --adopt'");
     }
 
-    static BackendRefusedException unread(List<Path> entries) {
-        return new BackendRefusedException(
-                "nothing is sent, since the device cannot be read, and would get only a part of "
-                        + StateReport.listed(entries)
-                        + " if that is gone there. It is tried again each minute. A device that is never readable needs read-back off");
-    }
-
-    /** A part of a rule may match everything, so an edit in one waits for a read. An automatic undo does not, since it may end an outage. */
-    private void requireReadRules(List<Path> written, Plan plan, List<LoggedChange> changes)
-            throws BackendRefusedException {
-        List<Path> rules = written.stream()
-                .flatMap(node -> sent(node, plan.from()))
-                .filter(entry -> UserOrder.isEntry(entry) && !reads.hasShown(entry))
-                .map(Instance::path)
-                .distinct()
-                .toList();
-        if (!rules.isEmpty()
-                && reads.optional(() -> reads.beforeWriting(List.of(), rules, plan.to()))
-                        .isEmpty()
-                && changes.stream().noneMatch(change -> isAutomaticUndo(change, changes))) {
-            throw unread(rules);
-        }
-    }
-
-    /** Such an undo has no preview, ends a confirmed commit, or takes back a change that the device has not taken. */
-    private boolean isAutomaticUndo(LoggedChange change, List<LoggedChange> waiting) {
+    /** Such an undo may end an outage. */
+    private boolean isAutomaticUndo(LoggedChange change) {
         return change.lineage().keepsDrift()
-                || (change.lineage().isUndo()
-                        && state.history()
-                                .undoneBy(change)
-                                .filter(undone -> undone.lineage().isTimed()
-                                        || waiting.stream()
-                                                .anyMatch(one -> one.revision().equals(undone.revision())))
-                                .isPresent());
+                || state.history()
+                        .undoneBy(change)
+                        .filter(undone -> undone.lineage().isTimed())
+                        .isPresent();
     }
 
     /** What it overwrites to write some entries again: their absence, and the order of their lists at the device. */
@@ -280,12 +240,11 @@ final class GoneEntries {
                         .isPresent()) {
             return false;
         }
-        boolean hasConfig = new PresentTree(configuration.intended(), List.of()).configures(entry, reads.areExact())
-                && !state.memory().hasDoubtsAbout(entry.path());
+        boolean countsKey = reads.areExact() || state.memory().hasDoubtsAbout(entry.path());
         return reads.optional(() -> reads.beforeWriting(List.of(entry.path()), configuration))
                 .filter(present -> reads.isUnderstood(present)
                         && !present.isUnreadable(entry.path())
-                        && !present.configures(entry, reads.areExact() || !hasConfig))
+                        && !present.configures(entry, configuration, countsKey))
                 .isPresent();
     }
 

@@ -4,14 +4,11 @@ import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.model.Path;
-import dev.trimtab.southbound.backend.BackendRefusedException;
-import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.diff.ChangedPaths;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.diff.UserOrder;
 import dev.trimtab.southbound.observe.DeviceReads;
 import dev.trimtab.southbound.observe.PresentTree;
-import dev.trimtab.southbound.observe.Read;
 import dev.trimtab.southbound.records.DeliveryState;
 import dev.trimtab.southbound.records.LoggedChange;
 import dev.trimtab.southbound.records.Overwritten.Kind;
@@ -27,8 +24,7 @@ record KeptDrift(DeliveryState state, Route route, Set<Path> restoredOrders, Dev
         this(state, restoration.route(), restoration.orders().keySet(), reads);
     }
 
-    /** @throws BackendUnavailableException if an undo has to see the device first, and it does not answer */
-    List<Node> find(List<LoggedChange> changes) throws BackendUnavailableException {
+    List<Node> find(List<LoggedChange> changes) {
         if (route.isWhole() || state.policy().writesUnread()) {
             return List.of();
         }
@@ -53,7 +49,7 @@ record KeptDrift(DeliveryState state, Route route, Set<Path> restoredOrders, Dev
     }
 
     /** What somebody has set or deleted at the device since the change that an undo takes back. */
-    private List<Node> atUndo(LoggedChange undo) throws BackendUnavailableException {
+    private List<Node> atUndo(LoggedChange undo) {
         TargetSnapshot to = route.to();
         ChangedNodes changed = ChangedNodes.of(
                 undo,
@@ -62,15 +58,8 @@ record KeptDrift(DeliveryState state, Route route, Set<Path> restoredOrders, Dev
                 undo.change().rendered().or(undo.lineage().merged()::contains));
         var overwrites = new Overwrites(changed, to, state, reads);
         boolean wasShown = wasShown(undo);
-        Read<PresentTree> read = () -> reads.beforeWriting(overwrites.places(), to);
-        PresentTree present;
-        try {
-            present = wasShown && !undo.lineage().isAutomatic()
-                    ? read.get()
-                    : reads.optional(read).orElse(null);
-        } catch (BackendRefusedException _) {
-            return List.of();
-        }
+        PresentTree present = reads.optional(() -> reads.beforeWriting(overwrites.places(), to))
+                .orElse(null);
         if (present == null || !reads.isUnderstood(present)) {
             return List.of();
         }

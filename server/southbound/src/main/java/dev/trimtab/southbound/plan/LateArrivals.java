@@ -2,8 +2,6 @@ package dev.trimtab.southbound.plan;
 
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.schema.Instance;
-import dev.trimtab.engine.schema.PathResolver;
-import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Path;
 import dev.trimtab.southbound.diff.Difference;
 import dev.trimtab.southbound.diff.Nodes;
@@ -42,7 +40,7 @@ record LateArrivals(DeliveryState state, DeviceReads reads) {
                 .filter(reads::isUnderstood)
                 .orElse(null);
         if (present == null) {
-            return !state.policy().readsBack() || !changesLeafList(late, confirmed, places);
+            return true;
         }
         TargetSnapshot shown = Nodes.with(confirmed, present.tree());
         var found = new AtomicBoolean(
@@ -54,16 +52,6 @@ record LateArrivals(DeliveryState state, DeviceReads reads) {
             return !found.get() && late.read(at.id()).isPresent();
         });
         return found.get();
-    }
-
-    /** The repair would write such a list unread, and lose the values of others. The next drift check shows what the Set has left. */
-    private static boolean changesLeafList(TargetSnapshot late, TargetSnapshot confirmed, List<Path> places) {
-        return new ChangedNodes(confirmed, late, places, _ -> false)
-                .values().stream()
-                        .anyMatch(node -> PathResolver.logged(late.model(), node.path())
-                                        .schema()
-                                        .kind()
-                                == SchemaNode.Kind.LEAF_LIST);
     }
 
     private boolean mayShow(Instance at, TargetSnapshot late, PresentTree present, TargetSnapshot shown) {

@@ -74,7 +74,7 @@ record Overwrites(ChangedNodes changed, TargetSnapshot intended, DeliveryState s
         List<Instance> written = new ArrayList<>();
         changed.walk(at -> {
             boolean wasConfigured = changed.before().read(at.id()).isPresent();
-            boolean isShown = present.configures(at, reads.areExact());
+            boolean isShown = present.configures(at, intended, reads.areExact());
             boolean isUnknown = isUnknown(at, present, earlier);
             if (isFirstAt(at, earlier, shown)) {
                 if (isUnknown && !wasConfigured) {

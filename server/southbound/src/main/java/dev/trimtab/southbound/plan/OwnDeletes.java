@@ -132,7 +132,7 @@ public final class OwnDeletes {
         if (!rules.isEmpty()) {
             throw new BackendRefusedException(
                     "nothing is sent, since only a part of " + StateReport.listed(List.copyOf(rules))
-                            + " could be deleted: the device has values of others there, or cannot be read. Undo this change, import that with 'trimtab import "
+                            + " could be deleted: the device has values of others there. Undo this change, import that with 'trimtab import "
                             + intended.target() + " --path', and delete it then");
         }
     }
@@ -149,19 +149,11 @@ public final class OwnDeletes {
     void add(Path place) throws BackendRefusedException, BackendUnavailableException {
         for (TargetSnapshot before : from) {
             for (Match node : StaleNodes.of(before, intended, place)) {
-                if (Nodes.isKnown(intended.model(), node.instance().path()) || isThere(node)) {
+                if (Nodes.isKnown(intended.model(), node.instance().path())
+                        || device.hasUnmodelled(node.instance().path())) {
                     add(before, node, null);
                 }
             }
-        }
-    }
-
-    /** Whether the backend has a node that the target's present model does not know; it may not know it either. */
-    private boolean isThere(Match node) throws BackendUnavailableException {
-        try {
-            return !device.at(node.instance()).isEmpty();
-        } catch (BackendRefusedException e) {
-            return false;
         }
     }
 

@@ -92,9 +92,17 @@ public record Plan(
                 .toList();
     }
 
-    /** Whether the device could not be read for one of its changes. */
+    /** Whether a read has failed. Only an undo, or a device without read-back, has a plan then. */
     public boolean isUnread() {
-        return restoration.savings().stream().anyMatch(saving -> saving.nodes().isEmpty());
+        return reads.hasFailed();
+    }
+
+    /** Whether it leaves a part of an undo open, since it could not see what others have in an entry or an ordered list. */
+    public boolean awaitsRead() {
+        return isUnread()
+                && (leftBehind.containsValue(LeftBehind.SHARED)
+                        || !assumedAbsent().isEmpty()
+                        || restoration.restored().stream().anyMatch(node -> node.kind() == Kind.ORDER));
     }
 
     /** Whether it gives a node, or something in it, a value. */

@@ -286,17 +286,21 @@ public final class Replay {
                                 .isPresent());
         if (isFirstTry) {
             boolean isUnread = present.isEmpty()
-                    && named.containsKey(change.revision())
-                    && !change.edits().isEmpty();
-            Optional<Map<Path, Node>> found = unsaved == null
-                            || unsaved.changed().places().isEmpty()
-                    ? Optional.<Map<Path, Node>>of(new LinkedHashMap<>()).filter(_ -> !isUnread)
-                    : present.map(tree -> unsaved.in(
-                            tree,
-                            earlier.stream()
-                                    .map(one -> Nodes.written(one, ofServices))
-                                    .toList(),
-                            !route.isWhole()));
+                    && ((unsaved != null && !unsaved.changed().places().isEmpty())
+                            || (named.containsKey(change.revision())
+                                    && !change.edits().isEmpty()));
+            // An undo that is sent unread takes the device to be as the undone change has left it.
+            Optional<Map<Path, Node>> found = isUnread && !state.policy().readsBack()
+                    ? Optional.empty()
+                    : Optional.of(
+                            unsaved == null || present.isEmpty()
+                                    ? new LinkedHashMap<>()
+                                    : unsaved.in(
+                                            present.get(),
+                                            earlier.stream()
+                                                    .map(one -> Nodes.written(one, ofServices))
+                                                    .toList(),
+                                            !route.isWhole()));
             found.ifPresent(nodes -> {
                 nodes.replaceAll((_, node) -> overwrites.get().storable(node));
                 nodes.putAll(covered);

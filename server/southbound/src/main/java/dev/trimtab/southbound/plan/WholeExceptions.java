@@ -54,7 +54,7 @@ record WholeExceptions(DeliveryState state, DeviceReads reads, TargetSnapshot to
                 .filter(entry -> changes.stream().anyMatch(change -> writesIn(entry, change)))
                 .toList();
         if (!written.isEmpty()) {
-            throw device.isPresent() ? GoneEntries.refusal(written, to) : GoneEntries.unread(written);
+            throw GoneEntries.refusal(written, to);
         }
         Stream<Path> open = lists.stream()
                 .filter(list ->

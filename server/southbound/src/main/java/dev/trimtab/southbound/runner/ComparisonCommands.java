@@ -1,6 +1,7 @@
 package dev.trimtab.southbound.runner;
 
 import com.google.common.collect.Maps;
+import dev.trimtab.core.port.audit.AuditEvent;
 import dev.trimtab.core.runtime.Pacer;
 import dev.trimtab.core.runtime.controller.Controller;
 import dev.trimtab.core.target.TargetSnapshot;
@@ -227,7 +228,8 @@ public final class ComparisonCommands implements Controller {
                             done.correctable(Correction.FORCED),
                             null,
                             new HashedLeaves(
-                                    backend.habits(), context.connection().drift()));
+                                    backend.habits(), context.connection().drift()),
+                            AuditEvent.Outcome.DONE);
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.trimtab.southbound.runner;
 
 import dev.trimtab.core.feed.TargetView;
+import dev.trimtab.core.port.audit.AuditEvent;
 import dev.trimtab.core.runtime.Pacer;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.failure.Failure;
@@ -31,6 +32,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,6 +51,8 @@ public final class RoundCommands {
 
     /** The driver that the last poll has found. */
     private Driver driver;
+    /** The corrections of the last write without an answer. Its retries are not logged again. */
+    private List<Edit> unanswered = List.of();
 
     /**
      * The hooks of the controller.
@@ -140,7 +144,9 @@ public final class RoundCommands {
                 boolean isComplete = driver.record(results);
                 audit(
                         results.noted().attempt(),
-                        driver.corrected(results.noted().attempt(), null));
+                        driver.corrected(results.noted().attempt(), null),
+                        AuditEvent.Outcome.DONE);
+                unanswered = List.of();
                 progress.onConfirmed().run();
                 yield new Event.Recorded(results, isComplete);
             }
@@ -150,7 +156,8 @@ public final class RoundCommands {
             }
             case Command.Isolate(Refusal refusal) -> new Event.Isolated(refusal, device.isolate(refusal));
             case Command.RecordRefusal refusal -> record(refusal);
-            case Command.ExamineFailure(BackendUnavailableException failure) -> examine(failure);
+            case Command.ExamineFailure(BackendUnavailableException failure, Attempt unconfirmed) ->
+                examine(failure, unconfirmed);
             case Command.EndRound round -> end(round);
         };
     }
@@ -189,7 +196,7 @@ public final class RoundCommands {
         boolean hasMore = command.stands() && driver.refused(refusal);
         saver.refused(refusal.cause().isPartial() || !refusal.written().isEmpty());
         if (refusal.attempt() != null) {
-            audit(refusal.attempt(), driver.corrected(refusal.attempt(), refusal));
+            audit(refusal.attempt(), driver.corrected(refusal.attempt(), refusal), AuditEvent.Outcome.DONE);
         }
         if (command.stands()) {
             log.atWarn()
@@ -202,18 +209,26 @@ public final class RoundCommands {
     }
 
     /** Writes the drift that an attempt has overwritten to the audit log. */
-    private void audit(Attempt attempt, List<Edit> corrected) {
+    private void audit(Attempt attempt, List<Edit> corrected, AuditEvent.Outcome outcome) {
         corrections.record(
                 context.id(),
                 attempt.to().model(),
                 corrected,
                 attempt.goal().waiting().requester(),
-                new HashedLeaves(backend.habits(), context.connection().drift()));
+                new HashedLeaves(backend.habits(), context.connection().drift()),
+                outcome);
     }
 
-    private Event.OfRound examine(BackendUnavailableException failure) {
+    private Event.OfRound examine(BackendUnavailableException failure, @Nullable Attempt unconfirmed) {
         saver.unreachable();
         boolean isLeader = Results.isLeader(context.results());
+        if (isLeader && unconfirmed != null) {
+            device.unanswered(unconfirmed);
+            if (!unconfirmed.plan().corrected().equals(unanswered)) {
+                unanswered = unconfirmed.plan().corrected();
+                audit(unconfirmed, unanswered, AuditEvent.Outcome.UNKNOWN);
+            }
+        }
         if (isLeader && !failure.isUnfinished()) {
             log.atWarn()
                     .addKeyValue("target", context.id())

@@ -3,22 +3,17 @@ package dev.trimtab.southbound.check;
 import static dev.trimtab.southbound.check.Judge.require;
 
 import java.util.List;
-import java.util.regex.Pattern;
 
 /** The rules for the status that a step gets. */
 record AnswerRules(Round round, Promise promise) {
-    /** A rule is moved by writing it again, and is edited and deleted only whole. A service's values are sent with those of others. */
-    private static final Pattern NEEDS_READ =
-            Pattern.compile("(order|values) of .* cannot be changed|only a part of|mandatory leaf");
 
     void judge() {
         judgeRefusal();
         Told told = round.told();
         require(
-                round.isUnread()
-                        || told.preview()
-                                .lines()
-                                .noneMatch(line -> line.contains("cannot be saved") && !line.contains("/password")),
+                told.preview()
+                        .lines()
+                        .noneMatch(line -> line.contains("cannot be saved") && !line.contains("/password")),
                 "4 a readable value is not saved",
                 told.preview());
         if (told.isConfirmed()) {
@@ -38,17 +33,7 @@ record AnswerRules(Round round, Promise promise) {
                 && round.fault() != Step.Kind.REFUSAL
                 && round.fault() != Step.Kind.FALSE_REFUSAL
                 && round.before().state().isSettled()) {
-            require(
-                    isRefused == told.foreseesRefusal()
-                            || (round.isUnread() && told.preview().contains("cannot be read")),
-                    "1 the preview is wrong about a refusal",
-                    told.message());
-            require(
-                    !isRefused
-                            || !round.isUnread()
-                            || NEEDS_READ.matcher(told.message()).find(),
-                    "4 a failed read blocks a change",
-                    told.message());
+            require(isRefused == told.foreseesRefusal(), "1 the preview is wrong about a refusal", told.message());
         }
     }
 

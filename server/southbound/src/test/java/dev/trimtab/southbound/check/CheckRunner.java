@@ -299,7 +299,14 @@ final class CheckRunner {
                 }
                 yield new Event.RefusalRecorded(refused, false);
             }
-            case Command.ExamineFailure(BackendUnavailableException failure) -> {
+            case Command.ExamineFailure(BackendUnavailableException failure, Attempt unconfirmed) -> {
+                if (unconfirmed != null) {
+                    statements.addAll(Statement.of(
+                            Statement.Source.AUDIT, unconfirmed.plan().corrected()));
+                    Evidence.overwritten(unconfirmed.plan()).stream()
+                            .filter(_ -> !settings.policy().correctsDrift())
+                            .forEach(path -> statements.add(Statement.overwritten(path)));
+                }
                 status = "pending";
                 yield new Event.FailureExamined(failure, true);
             }

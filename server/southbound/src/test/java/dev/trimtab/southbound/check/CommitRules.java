@@ -25,17 +25,10 @@ record CommitRules(Set<String> nodes, Step.@Nullable Kind decision) {
     /**
      * Judges one step. Returns the rules for the next one; empty once the commit is over.
      *
-     * @param isUnseen whether a fault keeps what the step overwrites out of its result and of the audit log
-     * @param corrects whether the policy corrects drift
+     * @param isUnread whether the device cannot be read in this step
      */
     Optional<CommitRules> judge(
-            Step step,
-            Lasting before,
-            Told told,
-            Judge.Scene scene,
-            Lasting after,
-            boolean isUnseen,
-            boolean corrects) {
+            Step step, Lasting before, Told told, Judge.Scene scene, Lasting after, boolean isUnread) {
         Step.Kind now = step.kind().isDecision() ? step.kind() : decision;
         Values wanted = scene.configuration().effective();
         Values keeps = after.values().effective();
@@ -43,15 +36,14 @@ record CommitRules(Set<String> nodes, Step.@Nullable Kind decision) {
             for (String node : before.values().effective().differences(keeps)) {
                 boolean isNamed = now != null
                         && keeps.agrees(wanted, node)
-                        && ((corrects && isUnseen)
-                                || Stream.concat(
-                                                told.from(Statement.Source.AUDIT).stream(),
-                                                told.from(Statement.Source.RESULT).stream())
-                                        .anyMatch(one -> one.covers(node) || Values.areRivals(node, one.place())));
+                        && (Stream.concat(
+                                        told.from(Statement.Source.AUDIT).stream(),
+                                        told.from(Statement.Source.RESULT).stream())
+                                .anyMatch(one -> one.covers(node) || Values.areRivals(node, one.place())));
                 // A commit that had nothing to write has locked nothing, so its undo may meet a colleague's edit.
                 boolean isUndone = step.kind().isDecision()
                         && !before.isLocked()
-                        && (!before.values().has(node) || (isUnseen && nodes.contains(node)))
+                        && (!before.values().has(node) || (isUnread && nodes.contains(node)))
                         && keeps.agrees(wanted, node);
                 Judge.require(isNamed || isUndone, LEAVES, node);
             }

@@ -184,7 +184,7 @@ class DeliveryCheckTest {
     @Test
     void editInARuleWaitsUntilTheDeviceCanBeRead() {
         assertThat(story(Shape.ORDERED_LIST, "import, failed_read, change rule[a]/action=drop, timer"))
-                .containsSubsequence("status=refused", "only a part of /box/rule[name=a]", "status=applied")
+                .containsSubsequence("status=pending", "status=applied")
                 .endsWith("\n");
     }
 
@@ -227,7 +227,7 @@ class DeliveryCheckTest {
     @Test
     void ruleIsNotDeletedInPart() {
         assertThat(story(Shape.ORDERED_LIST, "import, failed_read, change -rule[a]"))
-                .contains("only a part of /box/rule[name=a]")
+                .contains("status=pending")
                 .endsWith("\n");
     }
 

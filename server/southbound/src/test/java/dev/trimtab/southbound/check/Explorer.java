@@ -158,7 +158,7 @@ final class Explorer {
      * After a Set that the device has ignored, only the undo of that change is tried. The server takes a value that has never arrived for
      * one that the device hides, and the rules for such a device are not checked here.
      */
-    private static boolean mayFollow(World from, Step step) {
+    static boolean mayFollow(World from, Step step) {
         List<Step> ofServer = from.steps().stream()
                 .filter(one -> one.kind() != Step.Kind.COLLEAGUE)
                 .toList();

@@ -1,6 +1,5 @@
 package dev.trimtab.southbound.check;
 
-import dev.trimtab.core.target.ConnectionSettings;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -120,8 +119,8 @@ public final class Judge {
 
     /** As {@link #judge(Step, Scene, Told, Scene)}, at a device that has confirmed commits. */
     void judge(Step step, Scene before, Told told, Scene after, CommitRules.Lasting kept, CommitRules.Lasting keeps) {
-        boolean corrects = setting.policy() == ConnectionSettings.Drift.Policy.CORRECT;
-        boolean isUnseen = fault == Step.Kind.FAILED_READ || fault == Step.Kind.LOST_ANSWER;
+
+        boolean isUnread = fault == Step.Kind.FAILED_READ;
         if (commit == null || step.kind().isFault() || step.kind() == Step.Kind.COLLEAGUE) {
             judge(step, before, told, after);
         } else {
@@ -130,8 +129,7 @@ public final class Judge {
         }
         commit = step.kind() == Step.Kind.TIMED ? CommitRules.of(before, after) : commit;
         if (commit != null && step.kind() != Step.Kind.COLLEAGUE) {
-            commit = commit.judge(step, kept, told, after, keeps, isUnseen, corrects)
-                    .orElse(null);
+            commit = commit.judge(step, kept, told, after, keeps, isUnread).orElse(null);
             waiting.clear();
             effects.clear();
         }
@@ -166,7 +164,7 @@ public final class Judge {
                     isImport,
                     before.configuration().hashed(),
                     after.configuration().hashed(),
-                    sight(told),
+                    hasPlan(told),
                     told.statements().stream().filter(Statement::isOfPreview).toList()));
             if (isImport) {
                 imports.add(number);
@@ -177,7 +175,7 @@ public final class Judge {
         if (step.kind().isCorrection() && !told.status().equals(Told.DENIED)) {
             Values configuration = after.configuration().hashed();
             waiting.add(new Request(
-                    0, 0, false, configuration, configuration, sight(told), told.from(Statement.Source.PLAN)));
+                    0, 0, false, configuration, configuration, hasPlan(told), told.from(Statement.Source.PLAN)));
         }
         if (step.kind() == Step.Kind.IMPORT && !told.status().equals(Told.DENIED)) {
             isAllImported = true;
@@ -194,11 +192,8 @@ public final class Judge {
         }
     }
 
-    private Request.Sight sight(Told told) {
-        if (told.foreseesRefusal() || told.preview().equals("held")) {
-            return Request.Sight.NONE;
-        }
-        return fault == Step.Kind.FAILED_READ ? Request.Sight.UNREAD : Request.Sight.READ;
+    private static boolean hasPlan(Told told) {
+        return !told.foreseesRefusal() && !told.preview().equals(Told.UNSEEN);
     }
 
     private void judgeState(Scene scene) {
@@ -298,7 +293,7 @@ public final class Judge {
                     && !only.isImport()
                     && only.undone() != Request.SERVICE
                     && round.told().from(Statement.Source.AUDIT).isEmpty()) {
-                effects.put(only.number(), new Effect(had, round.has(), !round.isUnread(), round.isIgnored()));
+                effects.put(only.number(), new Effect(had, round.has(), true, round.isIgnored()));
             }
         } else if (round.hasNewTransaction() && round.isIgnored() && isSent(round)) {
             // The undo of the last change leads to where the earlier ones should have led.

@@ -148,14 +148,9 @@ final class Promise {
         return round.waiting().stream().anyMatch(one -> one.before().has(node));
     }
 
-    /** What may be written without a statement, since the server could not see the device, or has got no answer. */
+    /** What may be written without a statement, since the request has waited, or is an undo. */
     private void addUnseen(String node) {
         String wanted = round.wanted().get(node);
-        boolean isBlind = round.isUnread() || (round.fault() == Step.Kind.LOST_ANSWER && !round.isFresh());
-        // A correction is logged with what it has found, once the device has confirmed it.
-        if ((round.corrects() && isBlind) || (round.isUnread() && Values.isEntry(node) && isChangedIn(node))) {
-            put(node, wanted, false);
-        }
         // A leaf-list is written as a whole.
         if (node.contains("[.=") && !(round.isFresh() && !round.isUnread()) && isListChanged(node)) {
             put(node, wanted, false);
@@ -165,7 +160,7 @@ final class Promise {
                 put(node, had.get(node), false);
             }
             boolean undoesLoss = round.undoneBy(one).filter(Effect::isPartial).isPresent();
-            if (undoesLoss || (one.undone() != 0 && one.sight() == Request.Sight.NONE)) {
+            if (undoesLoss || (one.undone() != 0 && !one.hasPlan())) {
                 round.undoneBy(one)
                         .ifPresentOrElse(
                                 undone -> put(node, undone.before().get(node), false),
@@ -181,16 +176,9 @@ final class Promise {
                         .map(undone -> undone.before().agrees(had, entry))
                         .orElse(true)
                 || (Values.isEntry(entry)
-                        && (round.isUnread()
-                                || had.nodes().stream()
-                                        .anyMatch(inner -> Values.isWithin(inner, entry)
-                                                && !deletion.before().has(inner))));
-    }
-
-    private boolean isChangedIn(String entry) {
-        return round.wanted().has(entry)
-                && round.after().configuration().nodes().stream()
-                        .anyMatch(inner -> Values.isWithin(inner, entry) && round.changes(inner));
+                        && had.nodes().stream()
+                                .anyMatch(inner -> Values.isWithin(inner, entry)
+                                        && !deletion.before().has(inner)));
     }
 
     private boolean isListChanged(String member) {
@@ -255,15 +243,14 @@ final class Promise {
                     || round.statements().stream().anyMatch(one -> one.after().kind() == Kind.ORDER);
         }
         if (!had.has(rule) || !had.has(other)) {
-            return wanted.precedes(rule, other) || !had.hasOrderOf(wanted) || round.isUnread();
+            return wanted.precedes(rule, other) || !had.hasOrderOf(wanted);
         }
         boolean isMoved = round.waiting().stream()
                 .anyMatch(one -> !one.isImport()
                         && one.before().precedes(other, rule) != one.after().precedes(other, rule));
-        if (round.isFresh() && !round.isUnread()) {
+        if (round.isFresh()) {
             return (isMoved ? wanted : had).precedes(rule, other);
         }
-        return had.precedes(rule, other)
-                || (wanted.precedes(rule, other) && (isReordered || (round.corrects() && round.fault() != null)));
+        return had.precedes(rule, other) || (wanted.precedes(rule, other) && isReordered);
     }
 }

@@ -8,6 +8,7 @@ import java.util.List;
  * @param number of the transaction; {@link #SERVICE} for a service's, and 0 for a correction
  * @param undone the number of the transaction that it takes back; 0 for none
  * @param before the configuration before it
+ * @param hasPlan false if there was none to show: the device was held or unread, or the plan was refused
  * @param statements of its preview or plan
  */
 record Request(
@@ -16,17 +17,9 @@ record Request(
         boolean isImport,
         Values before,
         Values after,
-        Sight sight,
+        boolean hasPlan,
         List<Statement> statements) {
     static final int SERVICE = -1;
-
-    /** What the preview could see of the device. */
-    enum Sight {
-        READ,
-        UNREAD,
-        /** There was no plan to show: the device was held, or the plan was refused. */
-        NONE
-    }
 
     boolean changes(String node) {
         return !before.agrees(after, node);

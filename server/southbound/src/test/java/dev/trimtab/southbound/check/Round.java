@@ -40,6 +40,16 @@ record Round(
         return fault == Step.Kind.FAILED_READ;
     }
 
+    /** Whether only undos wait, with the changes that they take back. Nothing else may be sent without a read. */
+    boolean hasOnlyUndos() {
+        return waiting.stream()
+                        .allMatch(one -> one.number() == 0
+                                || one.isImport()
+                                || one.undone() > 0
+                                || waiting.stream().anyMatch(undo -> undo.undone() == one.number()))
+                && waiting.stream().anyMatch(one -> one.undone() > 0 && !one.isImport());
+    }
+
     /** Whether the device acknowledges a Set of which it leaves something out. */
     boolean isIgnored() {
         return fault != null && fault.isIgnoring();
@@ -58,7 +68,7 @@ record Round(
     boolean isFresh() {
         return waiting.size() == 1
                 && (hasNewTransaction() || step.kind().isCorrection())
-                && waiting.getFirst().sight() != Request.Sight.NONE;
+                && waiting.getFirst().hasPlan();
     }
 
     /** Whether a waiting transaction that is no import changes a node. */

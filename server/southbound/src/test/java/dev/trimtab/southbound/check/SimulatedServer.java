@@ -277,11 +277,11 @@ final class SimulatedServer {
         try {
             var preview = new DevicePreview(planner(), change, now());
             List<BackendPreview> all =
-                    isHeld() ? List.of(BackendPreview.unknown(ID, "held")) : preview.all(_ -> List.of());
+                    isHeld() ? List.of(BackendPreview.unknown(ID, Told.UNSEEN)) : preview.all(_ -> List.of());
             preview.lines().forEach(one -> runner.statements.add(Statement.of(one)));
             return all;
-        } catch (BackendRefusedException | BackendUnavailableException e) {
-            return List.of(BackendPreview.unknown(ID, String.valueOf(e.getMessage())));
+        } catch (BackendRefusedException | BackendUnavailableException _) {
+            return List.of(BackendPreview.unknown(ID, Told.UNSEEN));
         }
     }
 

@@ -14,6 +14,9 @@ public record Told(String preview, boolean foreseesRefusal, String status, Strin
     /** The request was refused, and nothing is stored. */
     public static final String DENIED = "denied";
 
+    /** The preview of a change at a device that is held, or cannot be read. */
+    static final String UNSEEN = "unknown";
+
     /** A target's state and its message, after {@code trimtab drift}. */
     public record State(String sync, String message) {
         /** Whether nothing waits, and nothing is held. */

@@ -10,6 +10,10 @@ import java.util.stream.Stream;
 record WriteRules(Round round, Promise promise) {
     void judge() {
         judgePreview();
+        require(
+                !round.isUnread() || round.hasOnlyUndos() || round.has().equals(round.had()),
+                "9 a write without a read",
+                round.has());
         if (round.isIgnored()) {
             return; // the device is at fault, and the result has to say so
         }
@@ -64,8 +68,8 @@ record WriteRules(Round round, Promise promise) {
     private void judgeParts(String node) {
         Values has = round.has();
         Values wanted = round.wanted();
-        boolean mayBePart = round.isUnread() && !round.corrects();
-        if (Values.isEntry(node) && has.has(node) && wanted.has(node) && !(mayBePart && !Values.isRule(node))) {
+        boolean mayBePart = round.isUnread() && !Values.isRule(node);
+        if (Values.isEntry(node) && has.has(node) && wanted.has(node) && !mayBePart) {
             wanted.nodes().stream()
                     .filter(inner -> Values.isWithin(inner, node))
                     .forEach(inner -> require(
@@ -91,11 +95,10 @@ record WriteRules(Round round, Promise promise) {
                 .anyMatch(one -> one.place().equals(place) && one.after().kind() == after);
     }
 
-    /** A read that fails cannot name anything. Only a change that had to wait may leave it to its result, and one without an answer has none. */
+    /** Only a change that had to wait may leave it to its result. An undo that is sent unread names its places, and no value of others. */
     private void judgeNaming(String node) {
         Values had = round.had();
-        boolean isUntold =
-                round.isUnread() || (round.fault() == Step.Kind.LOST_ANSWER && (!round.isFresh() || round.corrects()));
+
         boolean isOurs = round.waiting().stream()
                 .anyMatch(
                         one -> one.number() != 0 && (had.agrees(one.before(), node) || had.agrees(one.after(), node)));
@@ -104,7 +107,7 @@ record WriteRules(Round round, Promise promise) {
                         || Values.isEntry(node)
                         || isOurs
                         || promise.isOwed(node)
-                        || isUntold
+                        || round.isUnread()
                         || round.statements().stream()
                                 .filter(one -> one.source() != Statement.Source.RESULT || !round.isFresh())
                                 .anyMatch(one -> one.names(node, had)),

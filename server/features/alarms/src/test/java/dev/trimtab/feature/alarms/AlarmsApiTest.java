@@ -523,6 +523,10 @@ class AlarmsApiTest {
                 .extracting(finding -> finding.id().type())
                 .containsExactly("backend-behind", "backend-not-verified");
         assertThat(source.notInSync()).hasSize(2);
+        raised.clear();
+        report.accept("acme", "{'connection': 'connected', 'sync': 'pending', 'cause': 'unreadable'}");
+        source.check(findings);
+        assertThat(raised).extracting(finding -> finding.id().type()).contains("backend-unreadable");
         await().untilAsserted(() ->
                 assertThat(rest.get(ALARMS).text()).contains("\"well\":false", "\"backendsNotInSync\":2"));
         assertThat(as("stranger", "GET", ALARMS, "")

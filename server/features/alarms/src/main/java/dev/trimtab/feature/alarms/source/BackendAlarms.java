@@ -45,6 +45,9 @@ public final class BackendAlarms implements AlarmSource {
 
     private static final AlarmType NOT_VERIFIED = new AlarmType(
             "backend-not-verified", "Check that the server may read the backend, and that both have the same model.");
+    private static final AlarmType UNREADABLE = new AlarmType(
+            "backend-unreadable",
+            "Give the server's account the right to read the device, or undo the changes that wait. If the device can never be read, set connection/read-back to false.");
     private static final AlarmType NOT_SAVED = new AlarmType(
             "backend-not-saved",
             "If somebody has edited the device, save it when their edit may stay. Otherwise check the login's rights and the device's storage; the server tries again every minute.");
@@ -114,6 +117,7 @@ public final class BackendAlarms implements AlarmSource {
                 EXCHANGED,
                 AlarmType.BACKEND_DRIFTED,
                 NOT_VERIFIED,
+                UNREADABLE,
                 NOT_SAVED,
                 OVERWRITTEN,
                 BEHIND,
@@ -376,7 +380,10 @@ public final class BackendAlarms implements AlarmSource {
                     EXCHANGED,
                     AlarmType.BACKEND_DRIFTED,
                     NOT_VERIFIED);
-            if (isConnected) {
+            if (isConnected && state.text("cause").equals(Cause.UNREADABLE.word())) {
+                findings.raise(finding(UNREADABLE, Severity.MAJOR, "gets no changes", state.text("last-error"))
+                        .after(DOUBT));
+            } else if (isConnected) {
                 String applied = state.text("applied-revision");
                 findings.raise(new Finding(
                                 BEHIND.at(Resource.of(target), name + " " + applied),

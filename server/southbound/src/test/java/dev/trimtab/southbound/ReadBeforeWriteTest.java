@@ -1,0 +1,173 @@
+package dev.trimtab.southbound;
+
+import static dev.trimtab.southbound.ConfiguredRouter.PORT;
+import static dev.trimtab.southbound.ConfiguredRouter.json;
+import static dev.trimtab.southbound.ConfiguredRouter.update;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.Confirmation;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.log.TargetResult.Status;
+import dev.trimtab.core.transaction.TestServer;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A device gets a change only after a successful read. An undo whose values were saved needs none. */
+class ReadBeforeWriteTest {
+    private static final Duration LONG = Duration.ofSeconds(60);
+    private static final String TEXT = PORT + "/text";
+    private static final String WAITS = "\"cause\":\"unreadable\"";
+
+    private final ConfiguredRouter router = new ConfiguredRouter("report");
+    private final FakeBackend device = router.device();
+
+    @AfterEach
+    void stop() {
+        router.close();
+    }
+
+    private static Command timed(Operation operation) {
+        return new Command(TestServer.ADMIN, List.of(operation)).awaiting(new Confirmation("c", Duration.ofHours(1)));
+    }
+
+    private CommitResult undoWithoutWaiting(CommitResult change) {
+        return router.server.service().rollbacks().rollBack(TestServer.ADMIN, change.index(), "", false);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void timerUndoesAChangeThatHasMetFailedReads(int failures) {
+        router.importAll();
+        router.drift();
+        device.refusedReads.set(failures);
+        router.delivered(router.server.service().commit(timed(update(TEXT, "'new'"))));
+        assertThat(device.at(TEXT)).isEqualTo("\"new\"");
+
+        router.server.service().confirmedCommits().cancel(TestServer.ADMIN, "c", null);
+
+        await().atMost(LONG).until(() -> device.at(TEXT).isEmpty());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void undoTakesBackAChangeThatHasMetFailedReads(int failures) {
+        router.importAll();
+        router.drift();
+        device.refusedReads.set(failures);
+
+        CommitResult undo = router.undo(router.set(TEXT, "'new'"));
+
+        assertThat(device.at(TEXT)).isEmpty();
+        assertThat(router.result(undo).status()).isEqualTo(Status.APPLIED);
+    }
+
+    @Test
+    void changeWaitsUntilTheDeviceCanBeRead() {
+        int sets = device.changes().size();
+        device.conceal();
+
+        CommitResult change = router.server.commit(update("/net/host", "'new'"));
+
+        router.awaitState("pending", WAITS, "it has no Get", "read-back");
+        assertThat(device.changes()).hasSize(sets);
+        device.reveal();
+        assertThat(router.result(change).status()).isEqualTo(Status.APPLIED);
+        router.undo(change);
+        assertThat(device.at("/net/host")).isEqualTo("\"r1\"");
+    }
+
+    @Test
+    void nothingIsWrittenAfterALostAnswerUntilTheDeviceIsRead() {
+        int sets = device.changes().size();
+        device.habit = FakeBackend::conceal;
+        device.loseNextAnswer();
+
+        CommitResult change = router.server.commit(update("/net/host", "'new'"));
+
+        router.awaitState(WAITS);
+        assertThat(device.changes()).hasSize(sets + 1);
+        device.habit = _ -> {};
+        device.reveal();
+        assertThat(router.result(change).status()).isEqualTo(Status.APPLIED);
+    }
+
+    @Test
+    void undoMendsTheReading() {
+        CommitResult change = router.set("/net/host", "'new'");
+        device.conceal();
+        device.habit = FakeBackend::reveal;
+
+        CommitResult undo = router.undo(change);
+
+        assertThat(device.at("/net/host")).isEqualTo("\"r1\"");
+        assertThat(router.result(undo).status()).isEqualTo(Status.APPLIED);
+    }
+
+    @Test
+    void unreadUndoTakesOurValuesAwayAtOnceAndTheirEntryAfterARead() {
+        String port = "/net/port[name=new]";
+        CommitResult change = router.set(port, "{'mtu':9000}");
+        device.conceal();
+
+        CommitResult undo = undoWithoutWaiting(change);
+
+        router.awaitState("pending", WAITS);
+        assertThat(device.at(port)).isEqualTo(json("{'net:name':'new'}"));
+        device.reveal();
+        assertThat(router.result(undo).status()).isEqualTo(Status.APPLIED);
+        assertThat(device.at(port)).isEmpty();
+    }
+
+    @Test
+    void undoOfAWaitingChangeNeedsNoRead() {
+        device.conceal();
+        CommitResult change = router.server.commit(update("/net/host", "'new'"));
+        router.awaitState(WAITS);
+
+        CommitResult undo = router.undo(change);
+
+        assertThat(router.result(undo).status()).isEqualTo(Status.APPLIED);
+        assertThat(device.at("/net/host")).isEqualTo("\"r1\"");
+    }
+
+    @Test
+    void undoDeletesWhatWasAddedInAnEntryThatHadOnlyItsKey() {
+        String unit = PORT + "/unit[index=0]";
+        router.importAll();
+        device.configure(unit, json("{'index':0}"));
+        CommitResult change = router.set(unit + "/address[ip=a]", "{'config':{'ip':'a','prefix-length':24}}");
+
+        CommitResult undo = router.undo(change);
+
+        assertThat(device.at(unit)).as("%s", device.told()).isEqualTo(json("{'net:index':0}"));
+        assertThat(router.result(undo).status()).isEqualTo(Status.APPLIED);
+        assertThat(router.result(undo).message()).isEmpty();
+    }
+
+    @Test
+    void undoDeletesANewEntryThatGotOnlyItsKey() {
+        router.undo(router.set(PORT + "/unit[index=0]/address[ip=a]", "{'config':{'ip':'a','prefix-length':24}}"));
+
+        assertThat(device.at(PORT + "/unit[index=0]")).isEmpty();
+    }
+
+    @Test
+    void ordinaryChangeAndItsUndoCostOneSetAndTwoReadsEach() {
+        router.importAll();
+        router.drift();
+        int reads = device.exchanges.get();
+        int sets = device.changes().size();
+
+        router.undo(router.set(PORT + "/mtu", "9000"));
+
+        assertThat(device.exchanges).hasValue(reads + 4);
+        assertThat(device.changes()).hasSize(sets + 2);
+    }
+}
