@@ -46,6 +46,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("integration")
 class NetconfProfilesTest {
     private static final String LOCK = "<lock><target><running/></target></lock>";
+    private static final String UNREADABLE =
+            "<rpc-error><error-tag>operation-failed</error-tag><error-message>one value cannot be shown</error-message></rpc-error>";
     private static final String OK = "<ok/>";
 
     private static AcmeServer server;
@@ -268,6 +270,31 @@ class NetconfProfilesTest {
                 target.send("GET", target.entry(), "").findPath("unsaved").asText();
         assertThat(unsaved).contains(words);
         assertThat(unsaved.isEmpty()).isEqualTo(words.isEmpty());
+    }
+
+    @Test
+    void importAndDriftTakeNoDataThatComesWithAnError() throws Exception {
+        start(Vendor.STANDARD, "");
+        target.apply("PUT", "/clock", "{'zone':'UTC'}");
+
+        device.answer("get-config", "<data/>" + UNREADABLE);
+
+        assertThat(clients.rest("GET", target.entry() + "/import", "", "")
+                        .body()
+                        .toString())
+                .contains("cannot be shown");
+        assertThat(target.send("GET", target.entry() + "/drift", "").toString()).contains("cannot be shown");
+    }
+
+    @Test
+    void deviceThatAnImportCanReadIsComparedAlthoughItsFilteredRepliesHaveErrors() throws Exception {
+        start(Vendor.STANDARD, ",'drift':'report'", Habit.FAILS_FILTERS_WITH_DATA);
+        device.configure("<clock><zone>UTC</zone></clock>");
+        target.send("POST", target.entry() + "/import", "");
+
+        device.configure("<clock><zone>CET</zone></clock>");
+
+        target.awaitWords(target.entry() + "/drift", "/clock/zone", "CET");
     }
 
     @Test

@@ -184,11 +184,24 @@ public final class NetconfSession implements AutoCloseable {
     }
 
     /**
-     * The running configuration. A device that refuses several nodes at the top of a filter is asked for each by itself.
+     * The running configuration, and perhaps more than was asked for. Data that comes with an error may lack anything, so it is not taken.
+     * The filter may be the cause, and then the device is read without one, as by an import.
      *
      * @param tops of a subtree filter; empty for everything
      */
     public XmlElement running(Optional<List<String>> tops) throws IOException, RpcException {
+        try {
+            return filtered(tops);
+        } catch (RpcException e) {
+            if (tops.isEmpty() || e.data().isEmpty()) {
+                throw e;
+            }
+            return getConfig("");
+        }
+    }
+
+    /** A device that refuses several nodes at the top of a filter is asked for each by itself. */
+    private XmlElement filtered(Optional<List<String>> tops) throws IOException, RpcException {
         List<String> subtrees = tops.orElse(List.of());
         if (subtrees.size() < 2 || !takesOneTopNode) {
             try {
