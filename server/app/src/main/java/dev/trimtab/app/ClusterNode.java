@@ -127,10 +127,13 @@ final class ClusterNode {
         }
     }
 
-    private void lead(Standby standby, String member, CloseStack parts) throws IOException {
+    private void lead(Standby standby, String member, CloseStack parts, Consumer<Runnable> whenOver)
+            throws IOException {
         standby.audit().shareThrough(auditCopier);
         Services services = parts.keep(new Services(
-                config, standby, new Services.Host(member, memory, view::status, view::keys, instruments, say)));
+                config,
+                standby,
+                new Services.Host(member, memory, view::status, view::keys, instruments, say, whenOver)));
         parts.keep(certificates.addStored(services::storedCertificates)::run);
         var heaps = new MemberHeaps(
                 standby.store(), view::heaps, standby.transactions().admission().memory()::heap);

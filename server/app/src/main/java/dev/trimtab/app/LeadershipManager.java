@@ -19,7 +19,9 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,6 +47,7 @@ final class LeadershipManager implements NodeServices, AutoCloseable {
 
     private @Nullable Loading next;
     private volatile @Nullable Running running;
+    private final AtomicReference<@Nullable Farewell> farewell = new AtomicReference<>();
     private volatile boolean isServing;
     private volatile String problem = "";
     private long retryAt = System.nanoTime();
@@ -53,12 +56,19 @@ final class LeadershipManager implements NodeServices, AutoCloseable {
     /** Starts the leader's services and puts them behind the node's ports. */
     @FunctionalInterface
     interface Leader {
-        /** What it starts goes into {@code parts}. */
-        void start(Standby standby, String member, CloseStack parts) throws IOException;
+        /**
+         * What it starts goes into {@code parts}.
+         *
+         * @param whenOver takes what has to run as soon as the term is over. That must not wait for the disk, and so not log either
+         */
+        void start(Standby standby, String member, CloseStack parts, Consumer<Runnable> whenOver) throws IOException;
     }
 
     /** @param termAtStart that which this member led when the standby began; 0 if it did not */
     private record Running(RaftMember member, MemberStore store, Standby standby, long termAtStart, CloseStack parts) {}
+
+    /** Closing the services may wait for a disk that hangs, so this does not depend on it. */
+    private record Farewell(MemberStore store, Runnable work) {}
 
     LeadershipManager(ServerConfig config, LocalNode node, Routing routing, Leader leader) {
         this.config = config;
@@ -76,8 +86,12 @@ final class LeadershipManager implements NodeServices, AutoCloseable {
         loading.provider();
     }
 
-    /** Tells the ports where requests go. Never waits for services that start or close. */
+    /** Tells the ports where requests go, and lets go of the devices when the term is over. Never waits for services that start or close. */
     synchronized void route() {
+        Farewell due = farewell.get();
+        if (due != null && due.store().isOver() && farewell.compareAndSet(due, null)) {
+            due.work().run();
+        }
         RaftMember member = node.member().filter(_ -> node.isVoting()).orElse(null);
         Running now = running;
         if (member == null) {
@@ -161,7 +175,8 @@ final class LeadershipManager implements NodeServices, AutoCloseable {
             return;
         }
         now.store().lead(term);
-        leader.start(now.standby(), now.member().name(), now.parts());
+        leader.start(
+                now.standby(), now.member().name(), now.parts(), last -> farewell.set(new Farewell(now.store(), last)));
         isServing = true;
         route();
         log.atInfo()

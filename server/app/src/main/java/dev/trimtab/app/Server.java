@@ -84,7 +84,8 @@ public final class Server implements AutoCloseable {
                 () -> ClusterStatus.ofSingleNode(certificates.ends()),
                 () -> ImmutableSortedMap.of(NAME, Optional.of(standby.keys())),
                 instruments,
-                say);
+                say,
+                _ -> {});
         Services services = parts.keep(new Services(config, standby, host));
         parts.keep(certificates.addStored(services::storedCertificates)::run);
         standby.startControllers();

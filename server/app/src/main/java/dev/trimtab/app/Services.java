@@ -84,7 +84,8 @@ final class Services implements AutoCloseable {
             Supplier<ClusterStatus> cluster,
             Supplier<SortedMap<String, Optional<NodeKeys>>> keys,
             Instruments instruments,
-            Consumer<String> say) {}
+            Consumer<String> say,
+            Consumer<Runnable> whenDeposed) {}
 
     record PasswordSettings(@Nullable String weak) {}
 
@@ -172,7 +173,7 @@ final class Services implements AutoCloseable {
                 node.name(),
                 config.limits().reportedLeavesMax());
         standby.handOver(southbound);
-
+        node.whenDeposed().accept(southbound::disconnect);
         return southbound;
     }
 

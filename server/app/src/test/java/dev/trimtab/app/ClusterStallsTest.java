@@ -10,7 +10,12 @@ import dev.trimtab.cluster.NodeCommand;
 import dev.trimtab.cluster.status.Stall;
 import dev.trimtab.store.node.NodeAddress;
 import dev.trimtab.store.tls.TestCertificate;
+import io.grpc.Attributes;
+import io.grpc.ServerTransportFilter;
+import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -18,6 +23,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -77,6 +83,45 @@ class ClusterStallsTest {
             await().atMost(PATIENCE).until(() -> cluster.describe(1).has(Stall.NO_LEADER));
             assertThat(metrics(cluster, 1)).contains("trimtab_leader 0.0");
             assertThat(forwardedHealth(cluster, 1)).contains("its leader is not ready, and says: it knows no leader");
+        }
+    }
+
+    /** A session may hold a lock at the device, which would keep the next leader out. */
+    @Test
+    void formerLeaderWhoseServicesCannotCloseEndsItsSessionsWithDevices() throws Exception {
+        var sessions = new AtomicInteger();
+        io.grpc.Server device = NettyServerBuilder.forAddress(
+                        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+                .addTransportFilter(new ServerTransportFilter() {
+                    @Override
+                    public Attributes transportReady(Attributes attributes) {
+                        sessions.incrementAndGet();
+                        return attributes;
+                    }
+
+                    @Override
+                    public void transportTerminated(Attributes attributes) {
+                        sessions.decrementAndGet();
+                    }
+                })
+                .build()
+                .start();
+        try (var cluster = new TestCluster(folder).create(2, Map.of("cluster-election-timeout-ms", "1000"));
+                var log = new LogLines("dev.trimtab.app.LeadershipManager")) {
+            cluster.lead(1);
+            var added = cluster.rest(1, "POST", "/api/v1/transactions", """
+                    {'operations': [{'operation': 'update', 'target': 'system', 'path': '/system/targets/target[name=r1]',
+                     'value': {'model': 'aether', 'version': '2.1.0', 'connection': {'address': '127.0.0.1', 'port': %d, 'tls': false}}}]}""".formatted(device.getPort()));
+            assertThat(added.status()).as("%s", added).isBetween(200, 201);
+            await().atMost(PATIENCE).until(() -> sessions.get() > 0);
+            log.hang();
+
+            cluster.stop(2);
+
+            await().atMost(PATIENCE).until(() -> cluster.describe(1).has(Stall.NO_LEADER));
+            await().atMost(Duration.ofSeconds(30)).until(() -> sessions.get() == 0);
+        } finally {
+            device.shutdownNow();
         }
     }
 

@@ -412,6 +412,11 @@ public final class Southbound implements Backends, AutoCloseable {
                 .toList();
     }
 
+    /** Ends all sessions with devices for good, so that their locks keep no other leader out. Waits for nothing, not even for the disk. */
+    public void disconnect() {
+        controllers.disconnect();
+    }
+
     @Override
     public void close() {
         controllers.close();

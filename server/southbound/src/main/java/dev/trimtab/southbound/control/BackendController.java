@@ -90,6 +90,7 @@ public final class BackendController implements Controller {
     private final ExpectedReboot reboot;
     private final StateStream stream = new StateStream();
     private volatile @Nullable Session session;
+    private volatile boolean isDeposed;
 
     /** What exists while the controller runs. */
     record Session(Backend backend, Drivers drivers, DeviceReadings readings) {}
@@ -373,6 +374,14 @@ public final class BackendController implements Controller {
         report.end();
     }
 
+    /** An adapter inside the server holds no lock, and may write its files when it closes. */
+    void disconnect() {
+        isDeposed = true;
+        backend()
+                .filter(_ -> connection.adapter() == null)
+                .ifPresent(device -> Thread.startVirtualThread(device::close));
+    }
+
     @Override
     public String name() {
         return "reconciler";
@@ -464,6 +473,9 @@ public final class BackendController implements Controller {
                 parts.backend(),
                 drivers,
                 new DeviceReadings(parts.context(), parts.backend(), shared.reads(), shared.readings()));
+        if (isDeposed) {
+            disconnect();
+        }
         Supervised driftCheck = shared.supervisor()
                 .start(new ComparisonCommands(
                         runner,

@@ -225,6 +225,12 @@ public final class BackendControllers {
         }));
     }
 
+    /** Takes no lock: its holder may be waiting for the disk. A controller that starts later gets no term, and so does not connect. */
+    public void disconnect() {
+        closed = true;
+        all().forEach(BackendController::disconnect);
+    }
+
     public void close() {
         closed = true;
         List<Running> stopping;
