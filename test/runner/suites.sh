@@ -58,7 +58,7 @@ turns=3
 slow_clients=(ClusterInstallTest GeneratedClientsTest GreedyUsersTest SchemathesisTest TutorialsTest)
 chart='dev.trimtab.fixtures.chart.*'
 
-check_policies=(report correct adopt) # of DeliveryCheckTest
+check_policies=(report correct adopt) # DeliveryCheckTest checks all, and gives the two whose turn it is not one step less
 
 # Whether the part $2, whose turn is $1, runs. Without --turn, all do.
 has_turn() {
@@ -85,7 +85,7 @@ run_integration() {
     else
         enqueue test_with_option -Dtrimtab.tutorial=network-device 'one tutorial' test/conformance "$other_tests" TutorialsTest
     fi
-    [ -z "$turn" ] || java_options=("-Dtrimtab.check.only=${check_policies[turn - 1]}" "${java_options[@]}")
+    [ -z "$turn" ] || java_options=("-Dtrimtab.check.longest=${check_policies[turn - 1]}" "${java_options[@]}")
     apart=(ClusterFaultsTest "${slow_clients[@]}" "$chart")
     tagged=$(modules_with '@Needs|@Tag\("(integration|rare|corpora)"\)')
     for module in $(modules); do

@@ -22,7 +22,10 @@ public final class BackendLoop {
     public static Step step(BackendState state, Event event, Instant now) {
         var next = new Transition(state, now);
         switch (event) {
-            case Event.OfRound result -> next.rounds.on(result);
+            case Event.OfRound result -> {
+                next.rounds.on(result);
+                next.comparisons.after(result);
+            }
             case Event.OfComparison result -> next.comparisons.on(result);
             case Event.Started(SentRevisions sent) -> {
                 next.sent = sent;

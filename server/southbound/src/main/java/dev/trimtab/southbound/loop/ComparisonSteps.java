@@ -18,6 +18,7 @@ import dev.trimtab.southbound.drift.Drift;
 import dev.trimtab.southbound.hold.Hold;
 import dev.trimtab.southbound.loop.Watch.Due;
 import dev.trimtab.southbound.loop.Watch.Emptiness;
+import dev.trimtab.southbound.loop.Watch.Overlap;
 import dev.trimtab.southbound.observe.Correction;
 import dev.trimtab.southbound.observe.Coverage;
 import dev.trimtab.southbound.observe.Observed;
@@ -61,6 +62,7 @@ final class ComparisonSteps {
     private Due due;
     private long ended;
     private int failures;
+    private boolean isWriting;
     private Checked last;
     private Coverage coverage;
     private Set<Path> notImported;
@@ -82,6 +84,7 @@ final class ComparisonSteps {
         running = watch.running();
         due = watch.due();
         failures = watch.failures();
+        isWriting = watch.isWriting();
         last = watch.findings().last();
         coverage = watch.findings().coverage();
         notImported = watch.findings().notImported();
@@ -100,6 +103,7 @@ final class ComparisonSteps {
                 due,
                 ended,
                 failures,
+                isWriting,
                 new Watch.Findings(last, coverage, notImported, revoked),
                 new Watch.Response(settled, corrected, isActing, isRequested, emptiness),
                 events);
@@ -118,7 +122,7 @@ final class ComparisonSteps {
         if (running != null) {
             due = kind.compareTo(due) > 0 ? kind : due;
         } else if (next.hold.stage() != Hold.Stage.STORED) {
-            running = new Watch.Run(kind == Due.CHECK, 0, List.of());
+            running = new Watch.Run(kind == Due.CHECK, 0, List.of(), Overlap.NONE);
             next.run(new Command.BeginComparison());
         }
     }
@@ -177,6 +181,30 @@ final class ComparisonSteps {
         }
         isActing = false;
         isRequested = false;
+    }
+
+    /** Follows the writes of the rounds, after their step. */
+    void after(Event.OfRound event) {
+        switch (event) {
+            case Event.Saved(Attempt attempt) -> {
+                isWriting = attempt.isWrite();
+                running = running != null && isWriting ? running.with(Overlap.OVERTAKEN) : running;
+            }
+            case Event.Accepted _, Event.Verified _ -> {}
+            default -> {
+                isWriting = false;
+                if (running != null && running.overlap() == Overlap.WAITING) {
+                    readAgain();
+                }
+            }
+        }
+    }
+
+    private void readAgain() {
+        running = run().with(isWriting ? Overlap.WAITING : Overlap.NONE);
+        if (!isWriting) {
+            next.run(new Command.BeginComparison());
+        }
     }
 
     /** The configuration has changed, and the device has not changed with it. */
@@ -273,7 +301,11 @@ final class ComparisonSteps {
 
     private void begun(TargetSnapshot intended, long session) {
         Status status = next.status.get();
-        running = new Watch.Run(run().appliesPolicy(), status.doubts(), next.sent.snapshots());
+        running = new Watch.Run(
+                run().appliesPolicy(),
+                status.doubts(),
+                next.sent.snapshots(),
+                isWriting ? Overlap.OVERTAKEN : Overlap.NONE);
         events = events.comparing();
         Optional<TargetSnapshot> confirmed = next.sent.confirmed();
         Optional<String> troubled = status.troubledSystems(intended.target());
@@ -311,6 +343,10 @@ final class ComparisonSteps {
         next.identify(result.check());
         if (!next.sent.snapshots().equals(run().sent()) || next.hold.isOn()) {
             skip(CHANGING, SOON);
+            return;
+        }
+        if (run().overlap() != Overlap.NONE) {
+            readAgain();
             return;
         }
         boolean corrects = next.policy().correctsDrift();
@@ -403,6 +439,10 @@ final class ComparisonSteps {
 
     /** Whatever the drift policy, nothing is corrected or adopted at a held backend. */
     private void heldCompared(Event.HeldCompared result) {
+        if (run().overlap() != Overlap.NONE) {
+            readAgain();
+            return;
+        }
         boolean hasMoved = next.hold.hasMoved();
         next.identify(result.check());
         TargetSnapshot intended = result.intended();

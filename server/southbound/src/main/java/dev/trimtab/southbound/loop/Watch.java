@@ -18,12 +18,14 @@ import org.jspecify.annotations.Nullable;
  * @param due the comparison that follows the running one
  * @param ended counts the comparisons
  * @param failures in a row, for the backoff
+ * @param isWriting whether a write has begun, and its outcome is not noted yet
  */
 public record Watch(
         @Nullable Run running,
         Due due,
         long ended,
         int failures,
+        boolean isWriting,
         Findings findings,
         Response response,
         DeviceEvents events) {
@@ -54,7 +56,20 @@ public record Watch(
      * @param doubts the {@link Status#doubts} at its start. A doubt that has come since is not cleared
      * @param sent the configurations that the backend may have had then
      */
-    public record Run(boolean appliesPolicy, long doubts, List<TargetSnapshot> sent) {}
+    public record Run(boolean appliesPolicy, long doubts, List<TargetSnapshot> sent, Overlap overlap) {
+        Run with(Overlap next) {
+            return new Run(appliesPolicy, doubts, sent, next);
+        }
+    }
+
+    /** Whether a write has met a comparison. A correction changes the backend, and not the configurations that it may have. */
+    public enum Overlap {
+        NONE,
+        /** What the comparison reads is no evidence. */
+        OVERTAKEN,
+        /** It has dropped its result, and reads again when the write has ended. */
+        WAITING
+    }
 
     /**
      * The results of the last comparison.
@@ -81,6 +96,7 @@ public record Watch(
                 Due.NONE,
                 0,
                 0,
+                false,
                 new Findings(
                         Checked.unknown(backend, "it has not been compared yet"), Coverage.NONE, Set.of(), List.of()),
                 new Response(null, Instant.MIN, false, false, Emptiness.DRIFT),

@@ -2,6 +2,7 @@ package dev.trimtab.southbound.check;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.common.base.Suppliers;
 import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.log.Leadership;
 import dev.trimtab.core.log.TargetResult;
@@ -24,11 +25,9 @@ import dev.trimtab.southbound.loop.Command;
 import dev.trimtab.southbound.loop.Delivery;
 import dev.trimtab.southbound.loop.Event;
 import dev.trimtab.southbound.loop.Refusal;
-import dev.trimtab.southbound.loop.Status;
 import dev.trimtab.southbound.loop.Traits;
 import dev.trimtab.southbound.plan.Backlog;
 import dev.trimtab.southbound.plan.Goal;
-import dev.trimtab.southbound.plan.Known;
 import dev.trimtab.southbound.records.BackendRecords;
 import dev.trimtab.southbound.records.DeliveryState;
 import dev.trimtab.southbound.records.LoggedChange;
@@ -38,7 +37,9 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -73,6 +74,15 @@ final class CheckRunner {
 
     private Command.@Nullable OfRound round;
     private Command.@Nullable OfComparison comparison;
+
+    /** How a drift check is to overlap with the next round; null for not at all. */
+    Step.@Nullable Kind overlap;
+
+    /** The read of that check, and then its result, until the loop gets that. */
+    private @Nullable Supplier<Event> overlapping;
+
+    /** Whether the device or its confirmed configuration has changed during that check. */
+    boolean hasOverlapped;
 
     // What users are told in one step.
     String status = "";
@@ -131,8 +141,29 @@ final class CheckRunner {
 
     /** Runs the loop until it rests. Comparisons are slow, so only those of a held device get their turn. */
     void submit(Event event) {
+        if (overlap != null) {
+            beginOverlap();
+        }
         step(event);
         run(false);
+    }
+
+    private void beginOverlap() {
+        step(new Event.TimerFired(Command.Timer.CHECK));
+        step(carryOut(requireNonNull(comparison), true));
+        if (comparison instanceof Command.Compare compare) {
+            comparison = null;
+            overlapping = overlap == Step.Kind.SLOW_COMPARISON
+                    ? Suppliers.ofInstance(carryOut(compare, true))
+                    : () -> carryOut(compare, true);
+        }
+    }
+
+    private void endOverlap() {
+        Event result = requireNonNull(overlapping).get();
+        overlapping = null;
+        step(result);
+        compare(false);
     }
 
     /** Lets time pass: what waits is tried again, and the periodic drift check runs. */
@@ -153,7 +184,7 @@ final class CheckRunner {
 
     private void run(boolean isCheckDue) {
         boolean compares = isCheckDue;
-        for (int i = 0; round != null || comparison != null; i++) {
+        for (int i = 0; round != null || comparison != null || overlapping != null; i++) {
             if (i > COMMANDS_MAX) {
                 throw new IllegalStateException("the loop does not come to rest");
             }
@@ -161,7 +192,18 @@ final class CheckRunner {
             Command.OfRound next = round;
             if (next != null) {
                 round = null;
-                step(result(next));
+                Revision confirmed = store.applied;
+                Event result = result(next);
+                boolean isWrite = next instanceof Command.Write;
+                boolean isSlow = overlap == Step.Kind.SLOW_COMPARISON;
+                hasOverlapped |=
+                        overlapping != null && (isWrite || (isSlow && !Objects.equals(confirmed, store.applied)));
+                if (overlapping != null && isWrite && !isSlow) {
+                    endOverlap();
+                }
+                step(result);
+            } else if (overlapping != null) {
+                endOverlap();
             } else {
                 compare(compares || state.hold().isOn());
                 compares = false;
@@ -369,39 +411,23 @@ final class CheckRunner {
                 next.snapshot());
     }
 
-    /** All that matters to a step that is no undo. Times and numbers count only by their order. */
+    /** All that matters to a step that is no undo. */
     String key() {
-        Delivery delivery = state.delivery();
-        Known known = delivery.known();
-        Status shown = state.status();
         boolean isSettled = state.sent().isConfirmed(store.intended()) && store.sent.size() == 1;
         return String.join(
                 " ",
                 line.key(),
                 store.records.key() + records.imports().paths() + store.hold + (store.deadline != null),
                 store.version(requireNonNull(store.applied)).key(),
-                isSettled
-                        ? ""
-                        : store.sent + " "
-                                + state.sent().snapshots().stream()
-                                        .map(Configurations::values)
-                                        .toList() + store.applied + store.historyKey(),
-                state.late().sets().stream()
-                        .map(late -> Configurations.values(late.sent()) + " " + late.deletes()
-                                + late.due().isAfter(now) + late.isRepaired()
-                                + state.sent().isConfirmed(late.sent()))
-                        .toList()
-                        .toString(),
-                state.backlog().taken() + " " + state.backlog().later() + hasRoundTimer,
-                (known.applied() == null) + " " + known.isBehindBacklog() + known.hasRefused() + delivery.doubt(),
-                delivery.session().isGreeted() + " " + (delivery.session().number() == line.session())
-                        + (delivery.provisional() != null) + (delivery.withoutOldValues() != null)
-                        + (delivery.probed() != null),
-                delivery.suspect() == null
-                        ? ""
-                        : Configurations.values(delivery.suspect()).toString(),
-                state.hold().asked().answer().kind().name(),
-                shown.phase() + " " + shown.awaitsLateSet() + shown.differed().equals(now)
-                        + (shown.hasRefused() ? shown.error() : ""));
+                isSettled ? "" : store.sent + " " + store.applied + store.historyKey(),
+                hasRoundTimer + new StateKey(now, store.intended().revision(), line.session(), this::values).of(state));
+    }
+
+    private String values(TargetSnapshot configuration) {
+        Configurations.Version logged = store.version(configuration.revision());
+        return (logged.snapshot().root().equals(configuration.root())
+                        ? logged.values()
+                        : Configurations.values(configuration))
+                .toString();
     }
 }

@@ -29,6 +29,8 @@ class DeliveryCheckTest {
             LEAF_LIST       | REPORT | false | import, colleague search[.=c], service search[.=s], service search[.=s]
             CHOICE          | REPORT | false | change clock/utc/offset=u, colleague clock/city=c, change clock/city=u, undo 2
             LEAF            | REPORT | false | lost_answer, change motd=u, colleague motd=c, timer
+            LEAF            | ADOPT | false | import, colleague motd=c, slow_comparison, correct
+            LEAF            | REPORT | false | import, colleague motd=c, slow_comparison, correct
             LEAF_LIST       | REPORT | true  | import, change -search[.=a], colleague search[.=c], service search[.=s], service search[.=s]
             LEAF            | REPORT | true  | import, undo 1, correct
             DEFAULT         | REPORT | false | import, colleague port[a]/mtu=1400
@@ -281,6 +283,7 @@ class DeliveryCheckTest {
     /** Returns the number of sequences. */
     static long check(int length) {
         Pattern wanted = Pattern.compile(System.getProperty("trimtab.check.only", ""));
+        Pattern longest = Pattern.compile(System.getProperty("trimtab.check.longest", ""));
         List<String> stories = new ArrayList<>();
         long sequences = 0;
         long executed = 0;
@@ -289,7 +292,9 @@ class DeliveryCheckTest {
                 for (Setting setting : List.of(netconf, netconf.overGnmi())) {
                     if (wanted.matcher(shape + " " + setting).find()) {
                         var explorer = new Explorer(shape, setting);
-                        explorer.explore(hasTurn(shape, setting) ? length : length - 1);
+                        boolean isLong = hasTurn(shape, setting)
+                                && longest.matcher(setting.toString()).find();
+                        explorer.explore(isLong ? length : length - 1);
                         System.err.printf("%s %s: %d sequences%n", shape, setting, explorer.sequences);
                         List<String> found = explorer.findings.values().stream()
                                 .map(explorer::story)

@@ -26,7 +26,8 @@ final class Explorer {
             Step.Kind.LOST_ANSWER,
             Step.Kind.IGNORED_SET,
             Step.Kind.IGNORED_UPDATES,
-            Step.Kind.FALSE_REFUSAL);
+            Step.Kind.FALSE_REFUSAL,
+            Step.Kind.CROSSING_COMPARISON);
 
     private final Shape shape;
     private final Setting setting;
@@ -52,7 +53,14 @@ final class Explorer {
     long executed;
 
     /** The state after some steps. */
-    record World(SimulatedServer server, Judge judge, Judge.Scene scene, String key, List<Step> steps, Told told) {}
+    record World(
+            SimulatedServer server,
+            Judge judge,
+            StandingRules standing,
+            Judge.Scene scene,
+            String key,
+            List<Step> steps,
+            Told told) {}
 
     Explorer(Shape shape, Setting setting) {
         this.shape = shape;
@@ -73,6 +81,7 @@ final class Explorer {
         var world = new World(
                 server,
                 new Judge(setting),
+                StandingRules.INITIAL,
                 scene(server, server.key()),
                 "",
                 List.of(),
@@ -221,19 +230,29 @@ final class Explorer {
     Optional<World> next(World from, Step step) {
         return unjudged(from, step).map(next -> {
             Judge.judgeOtherDevice(shape, next.server().otherDevice(), next.scene());
-            next.judge()
+            if (!step.kind().isOverlap()) {
+                next.judge()
+                        .judge(
+                                step,
+                                from.scene(),
+                                next.told(),
+                                next.scene(),
+                                from.server().lasting(),
+                                next.server().lasting());
+            }
+            StandingRules standing = from.standing()
                     .judge(
+                            setting,
                             step,
                             from.scene(),
-                            next.told(),
                             next.scene(),
-                            from.server().lasting(),
-                            next.server().lasting());
+                            next.server().standing());
             return new World(
                     next.server(),
                     next.judge(),
+                    standing,
                     next.scene(),
-                    next.key() + next.judge().key(),
+                    next.key() + next.judge().key() + standing.unseen(),
                     next.steps(),
                     next.told());
         });
@@ -247,6 +266,7 @@ final class Explorer {
             return new World(
                     server,
                     new Judge(from.judge()),
+                    from.standing(),
                     scene(server, key),
                     key,
                     with(from.steps(), step),
@@ -275,6 +295,9 @@ final class Explorer {
                         .append(": ")
                         .append(shown.told())
                         .append("\n    ")
+                        .append("before a comparison: ")
+                        .append(shown.server().standing().word())
+                        .append("; ")
                         .append(shown.scene())
                         .append('\n');
                 world = next(world, step).orElseThrow();

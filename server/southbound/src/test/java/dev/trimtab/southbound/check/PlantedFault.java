@@ -17,9 +17,11 @@ import dev.trimtab.southbound.hold.DeviceRecognition;
 import dev.trimtab.southbound.loop.Attempt;
 import dev.trimtab.southbound.loop.Command;
 import dev.trimtab.southbound.loop.Event;
+import dev.trimtab.southbound.loop.Verdict;
 import dev.trimtab.southbound.observe.Coverage;
 import dev.trimtab.southbound.observe.Observed;
 import dev.trimtab.southbound.records.Overwritten;
+import dev.trimtab.southbound.state.Cause;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -42,7 +44,7 @@ record PlantedFault(String name, Shape shape, Policy policy, String rule, Plant 
     }
 
     static Stream<PlantedFault> all() {
-        return Stream.of(ofWrites(), ofStatements(), ofVerdicts(), ofRecords(), ofLoop())
+        return Stream.of(ofWrites(), ofStatements(), ofVerdicts(), ofProofs(), ofRecords(), ofLoop())
                 .flatMap(List::stream);
     }
 
@@ -188,6 +190,31 @@ record PlantedFault(String name, Shape shape, Policy policy, String rule, Plant 
                         Shape.LEAF,
                         "6 a refusal without advice",
                         state("refused", new Told.State("refused", "no"))));
+    }
+
+    private static List<PlantedFault> ofProofs() {
+        String stands = "5 in-sync stands, but";
+        return List.of(
+                new PlantedFault(
+                        "a proof by a read-back that shows a difference",
+                        Shape.LEAF,
+                        stands,
+                        Plants.proof(Observed.Unknown.UNCOMPARED::equals)),
+                new PlantedFault(
+                        "a proof by a read-back that lacks a node",
+                        Shape.LIST,
+                        stands,
+                        Plants.proof(why -> why.cause() == Cause.NOT_SHOWN)),
+                new PlantedFault(
+                        "a proof in a new session without a comparison",
+                        Shape.LEAF,
+                        stands,
+                        Plants.proof(Verdict.RECONNECTED::equals)),
+                new PlantedFault(
+                        "a comparison that counts although a write has crossed it",
+                        Shape.LEAF,
+                        "5 an outdated comparison",
+                        Plants.unnoticedOverlap()));
     }
 
     private static List<PlantedFault> ofLoop() {

@@ -1,20 +1,29 @@
 package dev.trimtab.southbound.check;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.model.Revision;
+import dev.trimtab.southbound.apply.Basis;
 import dev.trimtab.southbound.backend.BackendChange;
 import dev.trimtab.southbound.loop.BackendLoop;
 import dev.trimtab.southbound.loop.BackendState;
 import dev.trimtab.southbound.loop.Command;
 import dev.trimtab.southbound.loop.Event;
+import dev.trimtab.southbound.loop.Status;
+import dev.trimtab.southbound.loop.Verdict;
+import dev.trimtab.southbound.loop.Watch;
+import dev.trimtab.southbound.observe.Observed;
 import dev.trimtab.southbound.records.BackendHistory;
 import dev.trimtab.southbound.records.LoggedChange;
 import dev.trimtab.southbound.records.Overwritten;
+import java.lang.reflect.RecordComponent;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The wrappers that planted faults are made of. */
@@ -84,6 +93,66 @@ final class Plants {
                                 .toList());
             }
         };
+    }
+
+    /** A branch of {@link Verdict#of} gives a proof in place of its doubt. */
+    static Plant proof(Predicate<Observed.Unknown> isForgotten) {
+        return new Plant() {
+            @Override
+            public BackendLoop.Step stepped(BackendState state, Event event, Instant now) {
+                BackendLoop.Step step = BackendLoop.step(state, event, now);
+                Status status = step.state().status();
+                if (!(event instanceof Event.Recorded recorded
+                        && status.verdict() instanceof Verdict.Doubt(Observed.Unknown why)
+                        && isForgotten.test(why))) {
+                    return step;
+                }
+                var proof = new Verdict.Proof(
+                        new Basis.Acknowledged(
+                                recorded.command().noted().attempt().to().revision()),
+                        true);
+                return new BackendLoop.Step(with(step.state(), with(status, proof)), step.commands());
+            }
+        };
+    }
+
+    /** The loop takes the result of a comparison as if nothing had been written meanwhile. */
+    static Plant unnoticedOverlap() {
+        return new Plant() {
+            @Override
+            public BackendLoop.Step stepped(BackendState state, Event event, Instant now) {
+                var fresh = new Watch.Run(
+                        true, state.status().doubts(), state.sent().snapshots(), Watch.Overlap.NONE);
+                return BackendLoop.step(
+                        event instanceof Event.Compared
+                                        && requireNonNull(state.watch().running())
+                                                .appliesPolicy()
+                                ? with(state, with(state.watch(), fresh))
+                                : state,
+                        event,
+                        now);
+            }
+        };
+    }
+
+    /** Copies a record, with another value for its only member of that type. */
+    private static <R extends Record> R with(R record, Object member) {
+        @SuppressWarnings("unchecked")
+        var type = (Class<R>) record.getClass();
+        RecordComponent[] members = type.getRecordComponents();
+        try {
+            Object[] values = new Object[members.length];
+            for (int i = 0; i < members.length; i++) {
+                values[i] = members[i].getType().isInstance(member)
+                        ? member
+                        : members[i].getAccessor().invoke(record);
+            }
+            return type.getConstructor(
+                            Stream.of(members).map(RecordComponent::getType).toArray(Class<?>[]::new))
+                    .newInstance(values);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     static Plant status(String real, String shown) {

@@ -142,7 +142,8 @@ final class SimulatedServer {
             return Optional.of(told("", false)).filter(_ -> isFree);
         }
         line.fault(fault);
-        Optional<Told> told = carryOut(step);
+        runner.overlap = fault != null && fault.isOverlap() ? fault : null;
+        Optional<Told> told = carryOut(step).filter(_ -> runner.overlap == null || runner.hasOverlapped);
         fault = null;
         isDuringCommit = (isDuringCommit || step.kind() == Step.Kind.TIMED)
                 && (runner.store.deadline != null
@@ -153,6 +154,9 @@ final class SimulatedServer {
 
     private boolean isPossible(Step.Kind kind) {
         BackendState state = runner.state();
+        if (fault != null && fault.isOverlap() && (kind == Step.Kind.RESTART || isHeld())) {
+            return false;
+        }
         return switch (kind) {
             case CONFIRM, CANCEL, EXPIRE -> runner.store.deadline != null;
             case CUT, DROP ->
@@ -362,6 +366,11 @@ final class SimulatedServer {
                 .ifPresent(found -> runner.statements.addAll(Statement.of(Statement.Source.PLAN, found.edits())));
         return deliver(() ->
                 runner.submit(new Event.CorrectionRequested(TestServer.ADMIN, false, isForced, runner.storedHold())));
+    }
+
+    /** The state that users see without asking for a comparison. */
+    Sync standing() {
+        return runner.state().status().sync();
     }
 
     /** The state after {@code trimtab drift}, when the device has no fault. The command adds its advice to drift. */

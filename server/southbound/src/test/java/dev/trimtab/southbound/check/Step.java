@@ -49,7 +49,16 @@ public record Step(Kind kind, String argument) {
         /** The device takes a Set's deletes, ignores the rest, and acknowledges it. */
         IGNORED_UPDATES,
         /** The device carries a Set out, and answers with an error. */
-        FALSE_REFUSAL;
+        FALSE_REFUSAL,
+        /** A drift check reads the device before the step, and ends after it. */
+        SLOW_COMPARISON,
+        /** A drift check begins before the step. It reads the device, and ends, between a Set and its answer. */
+        CROSSING_COMPARISON;
+
+        /** Whether it is a fault only by its timing. The server has no excuse in such a step. */
+        boolean isOverlap() {
+            return this == SLOW_COMPARISON || this == CROSSING_COMPARISON;
+        }
 
         boolean isDecision() {
             return this == CONFIRM || this == CANCEL || this == EXPIRE;
