@@ -314,7 +314,7 @@ components:
               type: array
               maxItems: 100
               items: {type: string, maxLength: 1024}
-              description: What may stop working. Each is a path, the type of an alarm, the name of a compliance rule, `login`, or `write`.
+              description: What may stop working. Each is a path, the type of an alarm, the name of a compliance rule, `login`, `write`, `routes`, `state`, or `drift`.
             max-loss: {type: integer, minimum: 0, maximum: 100, description: 'The percentage that may be lost of entries that come and go, such as the phones of a site; 10 by default.'}
     Difference:
       type: object

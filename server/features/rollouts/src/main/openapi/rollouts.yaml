@@ -335,7 +335,7 @@ components:
               stillBroken: {type: boolean}
         unlisted: {type: boolean, description: 'Whether there are more differences: beyond the first 500, or at places that you may not read.'}
         unwatched: {type: array, items: {type: string}}
-        blindSpots: {type: array, items: {type: string}, description: 'What the change touches, and nothing watches, as in "nothing under /qos is watched".'}
+        blindSpots: {type: array, items: {type: string}, description: 'What the change touches or its devices have configured, and nothing watches, as in "nothing under /qos is watched".'}
         unconfirmedUndo: {type: array, items: {type: string}, description: 'The targets that had not confirmed the undo when the rollout ended. They may still have the change, whatever the outcome says about their state.'}
         created:
           type: array
@@ -405,6 +405,7 @@ components:
         verified: {type: boolean, description: 'True if a health check compares each wave with the time before it. Not in a list of rollouts.'}
         soakEnds: {type: string, format: date-time, description: 'When the present wave has settled, if it is soaking. Not in a list of rollouts.'}
         undoes: {type: string, description: The id of the rollout that this one undoes.}
+        partial: {type: boolean, description: 'True if it is an undo that has not reached some members, which may still have the change.'}
         undo:
           title: RolloutUndo
           type: object

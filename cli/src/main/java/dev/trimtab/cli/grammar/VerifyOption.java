@@ -21,7 +21,7 @@ public final class VerifyOption extends Arguments {
             "with --verify: also compares the targets with these labels, such as role=spine or trimtab/name=r2");
     private final Supplier<List<String>> expected = repeatedOption(
             "--expect-loss WHAT",
-            "with --verify: what may stop working; a path, an alarm's type, a compliance rule, login, or write");
+            "with --verify: what may stop working; a path, an alarm's type, a compliance rule, login, write, routes, state, or drift");
     private final Supplier<Optional<Integer>> maxLoss = optionOf(
             "--max-loss PERCENT",
             "with --verify: the share of a site's phones that may leave; 10 by default",

@@ -131,7 +131,7 @@ public final class BenchMain {
             new FleetBench(folder).run(name -> isAsked(names, name) || isAsked(names, withoutSize(name)), show);
         }
         if (isAsked(names, "verify.")) {
-            show.accept(VerifyBench.row(folder.resolve("verify")));
+            VerifyBench.rows(folder.resolve("verify")).forEach(show);
         }
         if (isAsked(names, "keys.")) {
             new KeysBench(folder).run(show);

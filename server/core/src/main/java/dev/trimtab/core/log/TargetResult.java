@@ -45,6 +45,12 @@ public record TargetResult(
     /** The stored form has no field for the values of others that a change has overwritten. They are the part of its message that begins so. */
     public static final String OVERWRITTEN = "it has overwritten what the device had";
 
+    /** Nor has it a field for the nodes that a device does not show. They are the part of its message that begins so. */
+    public static final String NOT_SHOWN = "the device does not show, or the server cannot read: ";
+
+    /** Nor has it one for the values of others that an undo has left. They are the part of its message that begins so. */
+    public static final String KEEPS_OWN_VALUE = "the device keeps its own value, and not the configured one, at ";
+
     private static final String HIDDEN = "the reason is shown to those who may read all of the target";
     private static final int MESSAGE_MAX = 1000;
 
@@ -153,6 +159,16 @@ public record TargetResult(
     public boolean hasOnlyOverwritten() {
         return status == Status.APPLIED
                 && Splitter.on("; ").splitToStream(message).allMatch(part -> part.contains(OVERWRITTEN));
+    }
+
+    /** Whether the device was read, and did not show some of the nodes. */
+    public boolean hasHiddenNodes() {
+        return message.contains(NOT_SHOWN);
+    }
+
+    /** Whether the device has kept a value that somebody had set there. */
+    public boolean keepsOwnValue() {
+        return message.contains(KEEPS_OWN_VALUE);
     }
 
     /** Whether the backend said no to it, whatever it has taken since. */

@@ -148,10 +148,10 @@ public record Evidence(
             }
         }
         if (!unknown.isEmpty()) {
-            parts.add(StateReport.NOT_SHOWN + StateReport.listed(unknown));
+            parts.add(TargetResult.NOT_SHOWN + StateReport.listed(unknown));
         }
         if (!drifted.isEmpty()) {
-            parts.add("the device keeps its own value, and not the configured one, at " + StateReport.listed(drifted));
+            parts.add(TargetResult.KEEPS_OWN_VALUE + StateReport.listed(drifted));
         }
         if (!overwritten.isEmpty()) {
             parts.add(TargetResult.OVERWRITTEN + " at " + StateReport.listed(overwritten));

@@ -190,6 +190,11 @@ public interface Backend extends AutoCloseable {
         return false;
     }
 
+    /** Whether it has lately put off a call, because it gets too many. */
+    default boolean limitsCalls() {
+        return false;
+    }
+
     /** As {@link #read}, of the state. Empty for a backend that gives it only through {@link #refresh}. */
     default List<Reading> readState(Path at) throws BackendRefusedException, BackendUnavailableException {
         return List.of();

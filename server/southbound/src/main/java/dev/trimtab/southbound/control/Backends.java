@@ -79,6 +79,11 @@ public interface Backends extends AnswerSource {
                 .toList();
     }
 
+    /** Whether one of the target's backends has lately put off a call, because it gets too many. */
+    default boolean limitsCalls(TargetId target) {
+        return of(target).stream().flatMap(one -> one.backend().stream()).anyMatch(Backend::limitsCalls);
+    }
+
     /** Whether each of the target's backends answers a read now. */
     default boolean answers(TargetId target) {
         return reaches(target);

@@ -62,7 +62,7 @@ public final class RevertedEdits {
             try {
                 return backends.of(present.target()).stream()
                         .findFirst()
-                        .map(device -> device.discover(present).snapshot(present));
+                        .map(device -> device.imports().discover(present).snapshot(present));
             } catch (FailureException _) {
                 isComplete = false;
                 return Optional.empty();

@@ -8,6 +8,7 @@ import dev.trimtab.engine.schema.CanonicalPaths;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.schema.TreeDraft;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
@@ -39,6 +40,10 @@ public record FreshState(@Nullable TargetView view, Set<Path> unread, boolean is
     public static final FreshState NONE = new FreshState(null, Set.of(), false);
     public static final FreshState THROTTLED = new FreshState(null, Set.of(), true);
 
+    /** The names of routing tables in the modules of OpenConfig, the IETF and SR Linux. One may have a million entries. */
+    private static final Set<String> ROUTING_TABLES =
+            Set.of("ipv4-entry", "ipv6-entry", "rib", "local-rib", "routes", "route-table", "bgp-rib");
+
     /** The answers of one reading, so that it can go on after the device has limited our calls. Not thread-safe. */
     public static final class Answers {
         private final Map<Path, Optional<List<Backend.Reading>>> byNode = new HashMap<>();
@@ -67,7 +72,7 @@ public record FreshState(@Nullable TargetView view, Set<Path> unread, boolean is
     }
 
     /**
-     * Reads some lists, or the top node of one that the backend does not give by itself. The target's reported state stays as it is. Blocks.
+     * Reads some lists, or what is around one that the backend does not give by itself. The target's reported state stays as it is. Blocks.
      *
      * @param answers what it has is not asked for again, and it gets the new ones
      */
@@ -79,19 +84,29 @@ public record FreshState(@Nullable TargetView view, Set<Path> unread, boolean is
         Set<Path> unread = new HashSet<>();
         try {
             for (Path list : lists) {
-                // Some devices find nothing at a list without keys, although it has entries.
-                boolean lacksConfigured = false;
-                for (Path node : List.of(list, Path.of(list.elements().getFirst()))) {
-                    if ((lacksConfigured || !isRead(list, asked)) && !asked.containsKey(node)) {
-                        Optional<List<Backend.Reading>> answer = answers.to(backend, node);
-                        answer.ifPresent(all -> all.forEach(reading -> add(draft, model, reading)));
-                        asked.put(node, answer.isPresent());
-                        lacksConfigured = answer.filter(List::isEmpty).isPresent()
-                                && !Nodes.at(target.snapshot(), list).isEmpty();
-                    }
+                if (isRead(list, asked)) {
+                    continue;
                 }
-                if (!isRead(list, asked)) {
-                    unread.add(list);
+                Optional<List<Backend.Reading>> answer = answers.to(backend, list);
+                answer.ifPresent(all -> all.forEach(reading -> add(draft, model, reading)));
+                asked.put(list, answer.isPresent());
+                // Some devices find nothing at a list without keys, although it has entries.
+                if (answer.isEmpty()
+                        || (answer.get().isEmpty()
+                                && !Nodes.at(target.snapshot(), list).isEmpty())) {
+                    List<Path> around = around(target, list);
+                    for (Path node : around) {
+                        if (!asked.containsKey(node)) {
+                            Optional<List<Backend.Reading>> wider = answers.to(backend, node);
+                            wider.ifPresent(all -> all.forEach(reading -> add(draft, model, reading)));
+                            asked.put(node, wider.isPresent());
+                        }
+                    }
+                    if (answer.isEmpty()
+                            && (around.isEmpty()
+                                    || !around.stream().allMatch(node -> asked.getOrDefault(node, false)))) {
+                        unread.add(list);
+                    }
                 }
             }
             DataTreeModification modification = draft.finish();
@@ -103,6 +118,30 @@ public record FreshState(@Nullable TargetView view, Set<Path> unread, boolean is
         } catch (DataValidationFailedException _) {
             return NONE;
         }
+    }
+
+    /** The top node of a list. If that has a routing table, the outermost configured nodes around the list that have none. */
+    private static List<Path> around(TargetView target, Path list) {
+        for (int depth = 1; depth <= list.elements().size(); depth++) {
+            var node = new Path(list.elements().subList(0, depth));
+            if (target.model()
+                    .root()
+                    .descendant(node)
+                    .filter(FreshState::hasRoutingTable)
+                    .isEmpty()) {
+                return depth == 1
+                        ? List.of(node)
+                        : Nodes.at(target.snapshot(), node).stream()
+                                .map(one -> one.instance().path())
+                                .toList();
+            }
+        }
+        return List.of();
+    }
+
+    private static boolean hasRoutingTable(SchemaNode node) {
+        return (!node.config() && !Nodes.isValue(node) && ROUTING_TABLES.contains(node.name()))
+                || node.children().stream().anyMatch(FreshState::hasRoutingTable);
     }
 
     private static boolean isRead(Path list, Map<Path, Boolean> asked) {

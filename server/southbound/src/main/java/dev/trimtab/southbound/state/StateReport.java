@@ -3,6 +3,7 @@ package dev.trimtab.southbound.state;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.base.Ascii;
+import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.target.ConnectionSettings.Drift.Policy;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
@@ -26,10 +27,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Publishes one backend's status, as a part of its {@link TargetState}. Thread-safe; updates are published in order. */
 public final class StateReport {
-
-    /** Begins the error of a device of which some nodes cannot be read. */
-    public static final String NOT_SHOWN = "the device does not show, or the server cannot read: ";
-
     private static final int ERROR_MAX = 1024;
     private static final int LISTED_MAX = 5;
     private static final int DIFFERENCES_MAX = 100;
@@ -153,7 +150,7 @@ public final class StateReport {
 
     /** The reason for doubt about some nodes. It has no keys, since the state is also for those who may not read them. */
     public static String notShown(List<Path> nodes) {
-        return NOT_SHOWN + withoutKeys(nodes);
+        return TargetResult.NOT_SHOWN + withoutKeys(nodes);
     }
 
     private static String withoutKeys(List<Path> nodes) {

@@ -3,6 +3,8 @@ package dev.trimtab.api.rest.model;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.collect.LinkedHashMultimap;
+import com.google.common.collect.Multimap;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.SchemaNode;
@@ -14,9 +16,11 @@ import java.util.Map;
 /**
  * The health and the figures that every model with the modules of OpenConfig or the IETF has, unless its own hints name others.
  *
- * <p>A verified change reads three more members of {@code standard-hints.json}. {@code count} names a leaf with the number of an entry's
+ * <p>A verified change reads more members of {@code standard-hints.json}. {@code count} names a leaf with the number of an entry's
  * prefixes, or the state of an inner list without keys. {@code transitions} names counters, each with the most that one fall adds to
- * it. {@code since} names the time at which the entry came up. {@code alarm-on-loss} is the default of that hint.
+ * it. {@code since} names the time at which the entry came up. {@code alarm-on-loss} is the default of that hint. {@code subject} says
+ * what the entries are, and a device with an entry in a list of {@code configured-by} should show some. A counter that shares its list with
+ * another one has the path of its container.
  */
 public final class StandardHints {
     private static final JsonNode STANDARD = Hints.file("standard-hints.json");
@@ -31,6 +35,20 @@ public final class StandardHints {
                 model.root()
                         .descendant(Path.parse(path.asText()))
                         .ifPresent(list -> all.put(list.path().toString(), standard));
+            }
+        }
+        return all;
+    }
+
+    /** The lists of a model that configure each subject, such as "OSPF neighbours". The caller may change the result. */
+    public static Multimap<String, Path> subjects(LoadedModel model) {
+        Multimap<String, Path> all = LinkedHashMultimap.create();
+        for (JsonNode standard : STANDARD) {
+            for (JsonNode path : standard.path("configured-by")) {
+                model.root()
+                        .descendant(Path.parse(path.asText()))
+                        .filter(SchemaNode::config)
+                        .ifPresent(list -> all.put(standard.path("subject").asText(), list.path()));
             }
         }
         return all;

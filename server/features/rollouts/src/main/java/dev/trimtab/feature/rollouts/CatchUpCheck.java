@@ -8,6 +8,7 @@ import dev.trimtab.workflow.runtime.StepFunction.Wait;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -71,19 +72,20 @@ record CatchUpCheck(Invocation call, Rollout rollout, Subject subject, Verifier 
         Duration waited = Duration.between(call.since(), call.now());
         ObjectNode memo = JsonNodeFactory.instance.objectNode();
         if (member.mayRunChange()) {
-            if (!member.differs() && waited.compareTo(subject.policy().readyTimeout()) < 0) {
+            if (!member.differs() && !member.isLate(waited, subject.policy())) {
                 return Optional.of(
                         new Wait(memo, member.name() + " to be ready without the change", subject.pollInterval()));
             }
+            verifier.noteUnconfirmedUndo(rollout.undone().getLast(), List.of(member.name()));
             answer.put("problem", "it could not go back: " + member.name() + " may still have the change");
             return Optional.empty();
         }
         RolloutSteps.addNote(answer, "only " + member.name() + " has gone back, and the other targets keep the change");
         long transaction = rollout.undone().getLast();
-        Optional<Duration> pause = verifier.awaitRecovery(transaction, waited);
+        Optional<Wait> wait = verifier.awaitRecovery(transaction, call, 0);
         if (verifier.hasNotRecovered(transaction)) {
             answer.put(Verifications.NOT_RECOVERED, transaction);
         }
-        return pause.map(time -> new Wait(memo, Verifier.RECOVERY, time));
+        return wait.map(Result.class::cast);
     }
 }

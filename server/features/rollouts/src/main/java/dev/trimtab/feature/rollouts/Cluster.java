@@ -47,9 +47,18 @@ public record Cluster(
     }
 
     Member asMemberOf(String version) {
-        boolean isReady = health().equals("ready") && running().equals(wanted);
-        boolean mayRunIt = health().equals("unknown") || running().equals(version);
+        Member.Health health = Member.Health.of(health());
         return new Member(
-                name, wanted.equals(version), mayRunIt, hold, health(), isReady, !isOnline, reason(), observed, this);
+                name,
+                wanted.equals(version),
+                health == Member.Health.UNKNOWN || running().equals(version),
+                hold == null ? null : Member.Hold.FROZEN,
+                health,
+                health == Member.Health.READY && running().equals(wanted),
+                isOnline ? Member.Cause.OTHER : Member.Cause.OFFLINE,
+                false,
+                reason(),
+                observed,
+                this);
     }
 }

@@ -52,7 +52,7 @@ final class ConfigChange extends OnTargets {
 
     @Override
     public Optional<Rollout.Skip> skip(Member member) {
-        return poll.order().isOfPlaces() && !DRIFTED.equals(member.hold()) ? Optional.empty() : member.skip();
+        return poll.order().isOfPlaces() && member.hold() != Member.Hold.DRIFTED ? Optional.empty() : member.skip();
     }
 
     @Override

@@ -9,10 +9,10 @@ import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.read.DataNode;
 import dev.trimtab.core.transaction.RevisionMarks;
 import dev.trimtab.engine.schema.Content;
+import dev.trimtab.feature.rollouts.Member.Health;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.state.Cause;
-import dev.trimtab.southbound.state.StateReport;
 import dev.trimtab.southbound.state.Sync;
 import java.util.HashMap;
 import java.util.List;
@@ -24,14 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /** What the backends of targets have answered to the transactions of a rollout, at one moment. Not thread-safe. */
 final class Evidence {
-    private static final List<String> BEST_FIRST = List.of("ready", "progressing", "unknown", "failed");
-    private static final Report READY = new Report("ready", "", true);
-
-    /** The reason of a backend that has taken a transaction, and shows something else, begins so. */
-    static final String DIFFERS = "differs: ";
-
-    /** The reason of a backend that has taken a transaction, and cannot be read, begins so. */
-    static final String UNREAD = "it cannot be read whether ";
+    private static final Report READY = new Report(Health.READY, Member.Cause.OTHER, "", true);
 
     private final Targets targets;
     private final Outcomes outcomes;
@@ -51,16 +44,13 @@ final class Evidence {
     private final Map<Long, Report> rendered = new HashMap<>();
 
     /**
-     * @param health as that of a {@link Member}
+     * The first three are as those of a {@link Member}.
+     *
      * @param isConfirmed whether the backend has taken the last transaction that concerns it
      */
-    record Report(String health, String reason, boolean isConfirmed, boolean isOffline) {
-        Report(String health, String reason, boolean isConfirmed) {
-            this(health, reason, isConfirmed, false);
-        }
-
+    record Report(Health health, Member.Cause cause, String reason, boolean isConfirmed) {
         Report orWorse(Report other) {
-            return BEST_FIRST.indexOf(other.health) > BEST_FIRST.indexOf(health) ? other : this;
+            return other.health.compareTo(health) > 0 ? other : this;
         }
     }
 
@@ -101,9 +91,9 @@ final class Evidence {
                             index,
                             new Report(
                                     worst.health,
+                                    worst.cause == Member.Cause.OFFLINE ? worst.cause : Member.Cause.OTHER,
                                     "see the targets that services write in transaction " + index,
-                                    worst.isConfirmed,
-                                    worst.isOffline)));
+                                    worst.isConfirmed)));
         });
     }
 
@@ -176,42 +166,66 @@ final class Evidence {
         DataNode state = entries.getOrDefault(target.value(), DataNode.MISSING).at("state");
         Sync sync = Sync.in(state);
         if (answer != null && (answer.wasRefused() || answer.status() == TargetResult.Status.DIFFERS)) {
-            boolean isCorrected = sync == Sync.IN_SYNC
-                    && state.text("applied-revision").equals(answer.revision().toString())
-                    && !answer.wasRefused();
-            return isCorrected
+            if (answer.wasRefused()) {
+                return new Report(Health.FAILED, Member.Cause.OTHER, "refused: " + answer.message(), false);
+            }
+            return sync == Sync.IN_SYNC
+                            && state.text("applied-revision")
+                                    .equals(answer.revision().toString())
                     ? READY
-                    : new Report("failed", (answer.wasRefused() ? "refused: " : DIFFERS) + answer.message(), false);
+                    : differing(answer);
         }
         long applied = Long.parseLong("0" + state.text("applied-revision"));
         boolean isConfirmed = undone == null ? answer != null || !latest.containsKey(target) : applied > undone.value();
         boolean isUnverified = answer != null && answer.status() == TargetResult.Status.NOT_VERIFIED && !trustsAdapters;
         boolean isOwed = isUnverified && owesEvidence(target);
         if (sync == Sync.HELD) {
-            return new Report("unknown", "its backend is held", isConfirmed && !isOwed);
+            return new Report(Health.UNKNOWN, Member.Cause.OTHER, "its backend is held", isConfirmed && !isUnverified);
         }
         boolean isConnected = state.text("connection").equals("connected");
         if (sync == Sync.UNREACHABLE || !isConnected || Cause.in(state) == Cause.NO_ANSWER) {
             String reason = isConnected
                     ? "it is connected, and a read or write has failed; 'trimtab targets " + target + "' says why"
                     : "not connected";
-            return new Report("unknown", reason, isConfirmed && !isOwed, true);
+            return new Report(Health.UNKNOWN, Member.Cause.OFFLINE, reason, isConfirmed && !isUnverified);
         }
+        // A device that hides some nodes is never in sync. Its drift may be an undo that it has ignored.
         boolean isVerifiedSince = answer != null
                 && applied >= answer.revision().value()
-                && (sync == Sync.IN_SYNC || Cause.in(state) == Cause.NOT_SHOWN);
+                && (sync == Sync.IN_SYNC
+                        || (Cause.in(state) == Cause.NOT_SHOWN && !(sync == Sync.DRIFTED && wasTakenBack(target))));
         if (answer != null && isUnverified) {
-            if (isOwed && sync != Sync.IN_SYNC && answer.message().contains(StateReport.NOT_SHOWN)) {
-                return new Report("failed", DIFFERS + answer.message(), false);
+            if (isOwed && sync != Sync.IN_SYNC && answer.hasHiddenNodes()) {
+                return differing(answer);
             }
             if (!isVerifiedSince) {
                 return isOwed
-                        ? new Report("progressing", UNREAD + "the undo is in effect", false)
-                        : new Report("unknown", UNREAD + "the change is in effect", false);
+                        ? new Report(
+                                Health.PROGRESSING,
+                                Member.Cause.UNREAD,
+                                "it cannot be read whether the undo is in effect",
+                                false)
+                        : new Report(
+                                Health.UNKNOWN,
+                                Member.Cause.UNREAD,
+                                "it cannot be read whether the change is in effect",
+                                false);
             }
         }
         return isConfirmed
-                ? new Report("ready", answer == null ? "" : answer.message(), true)
-                : new Report("progressing", "the backend has not confirmed transaction " + latest(target), false);
+                ? new Report(
+                        Health.READY,
+                        answer != null && answer.keepsOwnValue() ? Member.Cause.KEEPS_OWN_VALUE : Member.Cause.OTHER,
+                        answer == null ? "" : answer.message(),
+                        true)
+                : new Report(
+                        Health.PROGRESSING,
+                        Member.Cause.OTHER,
+                        "the backend has not confirmed transaction " + latest(target),
+                        false);
+    }
+
+    private static Report differing(TargetResult answer) {
+        return new Report(Health.FAILED, Member.Cause.DIFFERS, "differs: " + answer.message(), false);
     }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Ascii;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -33,9 +34,12 @@ final class HealthCheck {
     /** Whether the absent members all answer, and only cannot be read. */
     private final boolean areUnread;
 
+    /** How many of them have had their time. */
+    private final long absentTooLong;
+
     private final List<Member> pending = new ArrayList<>();
     private final Instant unsettledSince;
-    private final boolean isLate;
+    private final Duration waited;
 
     /**
      * @param memo as {@link #memo} gave it at the last poll
@@ -49,7 +53,7 @@ final class HealthCheck {
         unsettledSince = memo.has("unsettledSince")
                 ? Instant.parse(memo.path("unsettledSince").asText())
                 : now;
-        isLate = !now.isBefore(unsettledSince.plus(policy.readyTimeout()));
+        waited = Duration.between(unsettledSince, now);
         Set<String> absentBefore = Set.copyOf(rollout.absent());
         subject.members(rollout.updated())
                 .filter(member -> member.hasChange() && !member.isReady() && !failed.containsKey(member.name()))
@@ -62,6 +66,9 @@ final class HealthCheck {
                 .map(Member::name)
                 .toList();
         areUnread = subject.members(absent).allMatch(Member::isUnread);
+        absentTooLong = subject.members(absent)
+                .filter(member -> member.isLate(waited, policy))
+                .count();
     }
 
     /** The failed members in a memo. */
@@ -90,15 +97,16 @@ final class HealthCheck {
     }
 
     private void judge(Member member, boolean isFresh, boolean isLost) {
-        String health = member.health();
+        Member.Health health = member.health();
+        boolean isLate = member.isLate(waited, policy);
         if (isLost && isLate) {
             lose(member);
         } else if (member.isAbsent() && !isLost) {
             if (isFresh && !isLate) {
                 pending.add(member);
             }
-        } else if (health.equals("failed") || (health.equals("unhealthy") && !isFresh)) {
-            fail(member, health);
+        } else if (health == Member.Health.FAILED || (health == Member.Health.UNHEALTHY && !isFresh)) {
+            fail(member, health.word());
         } else if (isLate) {
             fail(member, "not ready after " + policy.readyTimeout().toSeconds() + " s");
         } else {
@@ -121,7 +129,7 @@ final class HealthCheck {
                     .orElse("");
             return Optional.of(names(failed.keySet()) + " failed, and max-failed is " + policy.maxFailed() + example);
         }
-        return isLate && hasTooManyAbsent()
+        return absentTooLong > policy.maxAbsent()
                 ? Optional.of(names(absent) + (areUnread ? " could not be read after the change" : " stayed absent")
                         + ", and max-absent is " + policy.maxAbsent())
                 : Optional.empty();

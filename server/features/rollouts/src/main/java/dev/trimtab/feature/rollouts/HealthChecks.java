@@ -136,13 +136,11 @@ record HealthChecks(Kernel kernel, Subjects subjects) {
     private Stream<String> unknownNames(HealthGate gate) {
         return gate.expected().stream()
                 .filter(name -> !name.startsWith("/")
-                        && !name.equals(HealthGate.LOGIN)
-                        && !name.equals(HealthGate.WRITE)
-                        && !name.equals(HealthGate.DRIFT)
+                        && !HealthGate.NAMES.contains(name)
                         && !subjects.verifications.isFault(name))
-                .map(
-                        name -> "the expected loss '" + name
-                                + "' is no path, no type of alarm, no compliance rule, and none of 'login', 'write' and 'drift'");
+                .map(name -> "the expected loss '" + name
+                        + "' is no path, no type of alarm, no compliance rule, and none of "
+                        + String.join(", ", HealthGate.NAMES));
     }
 
     private static FailureException refusal(String reason) {

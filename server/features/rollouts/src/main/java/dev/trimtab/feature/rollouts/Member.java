@@ -1,7 +1,10 @@
 package dev.trimtab.feature.rollouts;
 
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,11 +12,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param hasChange whether its configuration has what is rolled out
  * @param mayRunChange whether the backend has it, or has not confirmed that it is taken back
- * @param hold that lasts, in words; null for none
- * @param health {@code ready}, {@code progressing}, {@code unknown} while it is absent, or a word for a fault, such as {@code failed}
+ * @param hold null for none
  * @param isReady whether it is healthy with what its configuration asks for
- * @param isOffline whether it is absent because it does not answer
- * @param reason why it is not ready
+ * @param isThrottled whether it is not ready, and its device limits our calls
+ * @param reason why it is not ready, for people
  * @param observed when its health was last confirmed
  * @param cluster null for a member that is none
  */
@@ -21,30 +23,99 @@ record Member(
         String name,
         boolean hasChange,
         boolean mayRunChange,
-        @Nullable String hold,
-        String health,
+        @Nullable Hold hold,
+        Health health,
         boolean isReady,
-        boolean isOffline,
+        Cause cause,
+        boolean isThrottled,
         String reason,
         Instant observed,
         @Nullable Cluster cluster) {
+    /** The best comes first. */
+    enum Health {
+        READY,
+        PROGRESSING,
+        /** It is absent. */
+        UNKNOWN,
+        DRIFTED,
+        UNHEALTHY,
+        FAILED;
+
+        /** Reads the health that a cluster reports. */
+        static Health of(String word) {
+            return Stream.of(values())
+                    .filter(one -> one.word().equals(word))
+                    .findFirst()
+                    .orElse(UNKNOWN);
+        }
+
+        String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /** What its reason says, as far as a rollout acts on that. */
+    enum Cause {
+        OFFLINE,
+        /** Its backend has taken the last transaction, and shows something else. Waiting does not mend that. */
+        DIFFERS,
+        /** Its backend has taken the last transaction, and no read has confirmed that. */
+        UNREAD,
+        /** It is ready, and an undo has left a value that somebody has set at its device. */
+        KEEPS_OWN_VALUE,
+        OTHER
+    }
+
+    /** Why it is left as it is. */
+    enum Hold {
+        /** The cluster has the text. */
+        FROZEN("", ""),
+        NEWER("somebody has changed its values since the rollout began", "left with newer values"),
+        DRIFTED(
+                "its backend has another value there; it gets the change after 'trimtab drift --correct'",
+                "left with drift"),
+        DESELECTED("it no longer matches the selector", "no longer selected");
+
+        private final String text;
+
+        /** Precedes the names of such members at the end of a rollout. */
+        final String note;
+
+        Hold(String text, String note) {
+            this.text = text;
+            this.note = note;
+        }
+    }
+
     boolean isAbsent() {
-        return health.equals("unknown");
+        return health == Health.UNKNOWN;
     }
 
-    /** Whether its backend has taken the last transaction, and shows something else. Waiting does not mend that. */
+    boolean isOffline() {
+        return cause == Cause.OFFLINE;
+    }
+
     boolean differs() {
-        return reason.startsWith(Evidence.DIFFERS);
+        return cause == Cause.DIFFERS;
     }
 
-    /** Whether its backend has taken the last transaction, and no read has confirmed that. */
     boolean isUnread() {
-        return reason.startsWith(Evidence.UNREAD);
+        return cause == Cause.UNREAD;
     }
 
-    /** Whether an undo has left a value that somebody has set at its device. */
     boolean keepsOwnValue() {
-        return isReady && reason.contains("the device keeps its own value");
+        return cause == Cause.KEEPS_OWN_VALUE;
+    }
+
+    /** Its hold in words; empty for none. */
+    String holdText() {
+        String ofCluster = cluster == null ? null : cluster.hold();
+        return ofCluster != null ? ofCluster : hold == null ? "" : hold.text;
+    }
+
+    /** Whether it has had its time to become ready. */
+    boolean isLate(Duration waited, Policy policy) {
+        return waited.compareTo(policy.readyTimeout().plus(isThrottled ? Verifier.THROTTLING_MAX : Duration.ZERO)) >= 0;
     }
 
     /** Why it cannot be updated now; empty if it can. */

@@ -11,6 +11,8 @@ import dev.trimtab.core.command.Confirmation;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.target.Selector;
 import dev.trimtab.core.transaction.ConfirmedCommits;
+import dev.trimtab.feature.rollouts.Member.Health;
+import dev.trimtab.feature.rollouts.Member.Hold;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.control.Backends;
 import dev.trimtab.workflow.Effect;
@@ -38,10 +40,6 @@ import java.util.stream.Stream;
 /** What a change and a template have in common: the members are targets or places in them, and going back undoes each wave's transaction. */
 abstract class OnTargets implements Subject {
     private static final long POLL_MILLIS = 200;
-    static final String DRIFTED =
-            "its backend has another value there; it gets the change after 'trimtab drift --correct'";
-    static final String DESELECTED = "it no longer matches the selector";
-    static final String NEWER = "somebody has changed its values since the rollout began";
     private static final int MEMBERS_PER_MILLI = 5;
     private static final int ASKED_AT_ONCE = 200;
 
@@ -83,22 +81,23 @@ abstract class OnTargets implements Subject {
                                         && !poll.rollout().undone().contains(latest));
                 Evidence.Report report = poll.evidence().of(target);
                 if (hasChange && poll.evidence().wasCancelled(target)) {
-                    report = new Evidence.Report("failed", "its change was not confirmed, and is undone", false);
-                } else if (hasChange && report.health().equals("ready")) {
+                    report = new Evidence.Report(
+                            Health.FAILED, Member.Cause.OTHER, "its change was not confirmed, and is undone", false);
+                } else if (hasChange && report.health() == Health.READY) {
                     report = fault(place)
-                            .map(fault -> new Evidence.Report("unhealthy", fault, true))
+                            .map(fault -> new Evidence.Report(Health.UNHEALTHY, Member.Cause.OTHER, fault, true))
                             .orElse(report);
                 }
-                String hold = null;
+                Hold hold = null;
                 boolean isDue = !updated.contains(name);
                 if (!hasChange
                         && (poll.order().hasOtherValues(name, view)
                                 || (isDue ? poll.superseded().contains(name) : keepsNewer(name)))) {
-                    hold = NEWER;
+                    hold = Hold.NEWER;
                 } else if (isDue && deselected.contains(name)) {
-                    hold = DESELECTED;
+                    hold = Hold.DESELECTED;
                 } else if (isDue && !isOneWave() && !poll.order().mayOverwrite() && hasDrifted(name, target)) {
-                    hold = DRIFTED;
+                    hold = Hold.DRIFTED;
                 }
                 boolean mayRunChange = latest > 0 && (hasChange || !report.isConfirmed());
                 all.put(
@@ -109,8 +108,10 @@ abstract class OnTargets implements Subject {
                                 mayRunChange,
                                 hold,
                                 report.health(),
-                                report.health().equals("ready"),
-                                report.isOffline(),
+                                report.health() == Health.READY,
+                                report.cause(),
+                                report.health() != Health.READY
+                                        && poll.backends().limitsCalls(target),
                                 report.reason(),
                                 now,
                                 null));
@@ -217,7 +218,10 @@ abstract class OnTargets implements Subject {
                 .toList();
         Set<TargetId> lost = new HashSet<>();
         silent(sent.stream().filter(Member::isReady).toList()).forEach(member -> lost.add(target(member)));
-        sent.stream().filter(member -> !member.isReady()).forEach(member -> lost.add(target(member)));
+        // A device that limits our calls has answered. If its change fails later, the rollout undoes that.
+        sent.stream()
+                .filter(member -> !member.isReady() && !(member.isThrottled() && member.health() != Health.FAILED))
+                .forEach(member -> lost.add(target(member)));
         Set<TargetId> lockedOut = verifier()
                         .filter(one -> one.gate().expectsLostLogin() || one.hasPassed())
                         .isPresent()

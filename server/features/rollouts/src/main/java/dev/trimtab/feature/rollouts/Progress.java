@@ -12,7 +12,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -24,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 public final class Progress {
     /** This member is in the context once the members have confirmed that. Somebody may skip the steps that go back. */
     static final String WENT_BACK = "wentBack";
+
+    /** This member of the context says whether a member has not confirmed what the rollout has sent. */
+    static final String HAS_UNREACHED = "hasUnreached";
 
     private final Instance instance;
     private final @Nullable Rollout rollout;
@@ -194,12 +196,12 @@ public final class Progress {
                 .reduce((first, second) -> first + "; " + second);
     }
 
-    /** Whether a member has not confirmed what the rollout has sent. */
+    /** Whether a member has not confirmed what the rollout has sent. An instance of release 0.8.0 has stored that only in its note. */
     boolean hasUnreachedMembers() {
-        return rollout()
-                .map(Rollout::note)
-                .filter(note -> note.contains(RolloutSteps.NOT_REACHED))
-                .isPresent();
+        JsonNode context = instance.state().context();
+        return context.has(HAS_UNREACHED)
+                ? context.path(HAS_UNREACHED).asBoolean()
+                : context.path("note").asText().contains(RolloutSteps.NOT_REACHED);
     }
 
     /** The workflow of bundles keeps no {@link #WENT_BACK}, so its last step tells whether somebody has skipped the wait. */
@@ -297,14 +299,14 @@ public final class Progress {
         }
         if (live != null && live.hasChange() && status() != Status.ROLLED_BACK) {
             return switch (live.health()) {
-                case "unknown" ->
+                case UNKNOWN ->
                     live.isOffline()
                                     && instance.ended() == null
                                     && !rollout.absent().contains(name)
                             ? Standing.UNHEALTHY
                             : Standing.ABSENT;
-                case "ready", "progressing" -> live.isReady() ? Standing.READY : Standing.UPDATING;
-                default -> Standing.UNHEALTHY;
+                case READY, PROGRESSING -> live.isReady() ? Standing.READY : Standing.UPDATING;
+                case DRIFTED, UNHEALTHY, FAILED -> Standing.UNHEALTHY;
             };
         }
         if (skipped != null) {
@@ -312,9 +314,9 @@ public final class Progress {
         }
         if (takesBack() && live != null && live.mayRunChange() && !live.hasChange()) {
             return switch (live.health()) {
-                case "unknown" -> Standing.ABSENT;
-                case "failed" -> Standing.UNHEALTHY;
-                default -> Standing.UPDATING;
+                case UNKNOWN -> Standing.ABSENT;
+                case FAILED -> Standing.UNHEALTHY;
+                case READY, PROGRESSING, DRIFTED, UNHEALTHY -> Standing.UPDATING;
             };
         }
         if (!takesBack()) {
@@ -329,9 +331,7 @@ public final class Progress {
     }
 
     private static Row member(String name, Standing standing, @Nullable Member live) {
-        String message = live == null
-                ? ""
-                : standing == Standing.HELD ? Objects.requireNonNullElse(live.hold(), "") : live.reason();
+        String message = live == null ? "" : standing == Standing.HELD ? live.holdText() : live.reason();
         return new Row(name, standing, message, live == null ? null : live.cluster());
     }
 }

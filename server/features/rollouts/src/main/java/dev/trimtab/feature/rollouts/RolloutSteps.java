@@ -35,6 +35,8 @@ public final class RolloutSteps {
     /** A comparison that is older is repeated before a member gets the change. */
     private static final Duration COMPARISON_AGE = Duration.ofSeconds(30);
 
+    private static final Duration DRIFT_AGE_MIN = Duration.ofSeconds(5);
+
     static final String NOT_REACHED = "not reached";
     private static final String BASELINE = "a target of the wave to report something that works";
 
@@ -179,6 +181,17 @@ public final class RolloutSteps {
         if (!call.isDryRun()) {
             subject.compare(
                     due, Collections.max(List.of(call.since(), call.now().minus(COMPARISON_AGE))));
+        }
+    }
+
+    /** Somebody may have mended the drift that holds a member. The longer it has lasted, the more rarely the device is asked. */
+    private void compareDrifted() {
+        List<String> held = names(
+                subject.members(rollout.skipped().keySet()).filter(member -> member.hold() == Member.Hold.DRIFTED));
+        if (!held.isEmpty()) {
+            Duration age = Comparators.max(
+                    DRIFT_AGE_MIN, Duration.between(call.since(), call.now()).dividedBy(2));
+            subject.compare(held, call.now().minus(age));
         }
     }
 
@@ -365,19 +378,12 @@ public final class RolloutSteps {
 
     /** An instance with the names of clusters has no room for one more list. */
     private ObjectNode notReached(ObjectNode answer, List<String> members) {
-        Map<String, String> reasons = Map.of(
-                OnTargets.NEWER,
-                "left with newer values",
-                OnTargets.DRIFTED,
-                "left with drift",
-                OnTargets.DESELECTED,
-                "no longer selected");
+        Function<String, Optional<Member.Hold>> hold =
+                name -> subject.member(name).map(Member::hold).filter(one -> one != Member.Hold.FROZEN);
+        answer.put(Progress.HAS_UNREACHED, members.stream().map(hold).anyMatch(Optional::isEmpty));
         Map<String, List<String>> byReason = members.stream()
                 .collect(Collectors.groupingBy(
-                        name -> subject.member(name)
-                                .map(Member::hold)
-                                .map(reasons::get)
-                                .orElse(NOT_REACHED),
+                        name -> hold.apply(name).map(one -> one.note).orElse(NOT_REACHED),
                         () -> new TreeMap<>(Comparator.<String>reverseOrder()),
                         Collectors.toList()));
         List<String> notes = new ArrayList<>();
@@ -408,6 +414,7 @@ public final class RolloutSteps {
         if (closed.isEmpty()) {
             compare(names(subject.members(rollout.skipped().keySet())
                     .filter(member -> member.skip().isEmpty())));
+            compareDrifted();
         }
         Map<String, Rollout.Skip> skipped = new TreeMap<>();
         List<Member> started = new ArrayList<>();
@@ -424,7 +431,7 @@ public final class RolloutSteps {
         if (rollout.kind() != null
                 && started.isEmpty()
                 && !skipped.containsValue(Rollout.Skip.ABSENT)
-                && subject.members(skipped.keySet()).noneMatch(member -> OnTargets.DRIFTED.equals(member.hold()))) {
+                && subject.members(skipped.keySet()).noneMatch(member -> member.hold() == Member.Hold.DRIFTED)) {
 
             return new Done(answer(answer, Rollout.Stage.DONE, skipped), "");
         }
@@ -517,22 +524,25 @@ public final class RolloutSteps {
         subject.readAgain(rollout.updated());
         List<Member> updated = subject.members(rollout.updated()).toList();
         List<String> late = names(updated.stream().filter(member -> !member.isReady() && !member.isAbsent()));
-        List<String> away = names(updated.stream().filter(member -> member.isAbsent() && member.mayRunChange()));
-        boolean isOpen =
-                updated.stream().anyMatch(member -> !member.isReady() && !member.isAbsent() && !member.differs());
-        if ((isOpen || !Set.copyOf(rollout.absent()).containsAll(away)) && !isLate(call.since())) {
+        Set<String> absentBefore = Set.copyOf(rollout.absent());
+        Duration waited = Duration.between(call.since(), call.now());
+        if (updated.stream()
+                .filter(member -> !member.isLate(waited, subject.policy()))
+                .anyMatch(member -> member.isAbsent()
+                        ? member.mayRunChange() && !absentBefore.contains(member.name())
+                        : !member.isReady() && !member.differs())) {
             return await(
                     JsonNodeFactory.instance.objectNode(), "the " + subject.noun() + " to be ready without the change");
         }
+        List<String> unconfirmed = names(updated.stream().filter(Member::mayRunChange));
+        subject.verifier().ifPresent(one -> one.noteUnconfirmedUndo(rollout.lastForward(), unconfirmed));
         requireUndone(updated);
-        Duration pause = subject.verifier()
-                .flatMap(one -> one.awaitRecovery(rollout.lastForward(), Duration.between(call.since(), call.now())))
-                .orElse(null);
-        if (pause != null) {
-            return new StepFunction.Wait(JsonNodeFactory.instance.objectNode(), Verifier.RECOVERY, pause);
+        Optional<StepFunction.Wait> recovery =
+                subject.verifier().flatMap(one -> one.awaitRecovery(rollout.lastForward(), call, unconfirmed.size()));
+        if (recovery.isPresent()) {
+            return recovery.get();
         }
         requireReadyAgain(updated);
-        subject.verifier().ifPresent(one -> one.noteUnconfirmedUndo(rollout.lastForward(), away));
         List<String> left = names(updated.stream()
                 .filter(member -> (member.isAbsent() && member.mayRunChange())
                         || (rollout.kind() != null && member.hold() != null)));
@@ -600,7 +610,8 @@ public final class RolloutSteps {
                     "communication",
                     502,
                     HealthCheck.names(names(down.stream())) + " worked before, and not after the rollback. "
-                            + first.name() + ": " + (first.reason().isEmpty() ? first.health() : first.reason())));
+                            + first.name() + ": "
+                            + (first.reason().isEmpty() ? first.health().word() : first.reason())));
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.trimtab.feature.rollouts;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.Comparators;
 import com.google.common.collect.Sets;
 import dev.trimtab.core.log.history.History;
@@ -16,8 +17,11 @@ import dev.trimtab.feature.rollouts.health.Verification;
 import dev.trimtab.feature.rollouts.health.Verification.Outcome;
 import dev.trimtab.feature.rollouts.health.Verification.Verdict;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.workflow.runtime.StepFunction.Invocation;
+import dev.trimtab.workflow.runtime.StepFunction.Wait;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -32,13 +36,13 @@ record Verifier(OnTargets.Poll poll, HealthGate gate) {
     /** A comparison reads all that it watches, and may log in. */
     static final Duration POLL = Duration.ofSeconds(2);
 
-    static final String RECOVERY = "all that worked before to work again";
+    private static final String RECOVERY = "all that worked before to work again";
 
     /** SR Linux takes 60 calls a minute, so the polls become rarer. */
     private static final Duration POLL_MAX = Duration.ofSeconds(15);
 
     /** A device that limits our calls has this much more time. */
-    private static final Duration THROTTLING_MAX = Duration.ofMinutes(5);
+    static final Duration THROTTLING_MAX = Duration.ofMinutes(5);
 
     /** What a comparison has found. The texts are in the instance, so they name nothing of a target. */
     enum Finding {
@@ -75,8 +79,12 @@ record Verifier(OnTargets.Poll poll, HealthGate gate) {
         if (!gate.watch().isEmpty()) {
             poll.kernel().targets().matching(Selector.parse(gate.watch())).forEach(target -> all.add(target.value()));
         }
-        Supplier<Snapshot> reading = () ->
-                store().reader().state(all).logins(changed, occasion).snapshot().baseline();
+        Supplier<Snapshot> reading = () -> store().reader()
+                .state(all)
+                .unwatchable(changed)
+                .logins(changed, occasion)
+                .snapshot()
+                .baseline();
         return occasion == Occasion.DRY_RUN
                 ? reading.get()
                 : store().baseline(all, changed, poll.instance().isEmpty(), reading);
@@ -142,7 +150,7 @@ record Verifier(OnTargets.Poll poll, HealthGate gate) {
         var unasked = new Comparison(baseline, state, gate, changes);
         if (!isLate(waited, poll.policy().readyTimeout(), state)
                 && !unasked.has(Verdict.LOST)
-                && unasked.has(Verdict.UNKNOWN)) {
+                && (unasked.has(Verdict.UNKNOWN) || reader.awaitsTwins())) {
             return Finding.OPEN;
         }
         if (!unasked.has(Verdict.LOST)) {
@@ -194,16 +202,38 @@ record Verifier(OnTargets.Poll poll, HealthGate gate) {
     }
 
     /**
-     * Compares after the undo of the last wave, and stores the result once all works again or the time is over. Blocks.
+     * Lets the undo of the last wave settle, compares, and stores the result once all works again or the time is over. Blocks.
      *
-     * @return how long to wait before asking again; empty when it is decided, or if no wave was committed
+     * @param unconfirmed how many members may still have the change. When one of them gets the undo, the settling begins again
+     * @return empty when it is decided, or if no wave was committed
      */
-    Optional<Duration> awaitRecovery(long transaction, Duration waited) {
+    Optional<Wait> awaitRecovery(long transaction, Invocation call, int unconfirmed) {
         Snapshot baseline = stored().orElse(null);
         Verification result = store().find(transaction).orElse(null);
         if (baseline == null || result == null) {
             return Optional.empty();
         }
+        int fewest = call.memo().path("unconfirmed").asInt(Integer.MAX_VALUE);
+        Instant begun = unconfirmed < fewest
+                ? call.now()
+                : Instant.parse(call.memo().path("settlingSince").asText());
+        ObjectNode memo = Rollout.JSON
+                .createObjectNode()
+                .put("unconfirmed", Math.min(unconfirmed, fewest))
+                .put("settlingSince", begun.toString());
+        Instant end = begun.plus(gate.settle());
+        if (call.now().isBefore(end)) {
+            return Optional.of(new Wait(
+                    memo.put(RolloutAlarms.PLANNED, true),
+                    "the undo to settle, until " + end.truncatedTo(ChronoUnit.SECONDS),
+                    Comparators.min(Duration.between(call.now(), end), POLL)));
+        }
+        return compareAfterUndo(baseline, result, Duration.between(end, call.now()))
+                .map(pause -> new Wait(memo, RECOVERY, pause));
+    }
+
+    /** Returns how long to wait before asking again; empty when it is decided. */
+    private Optional<Duration> compareAfterUndo(Snapshot baseline, Verification result, Duration waited) {
         var strict = new HealthGate(gate.settle(), gate.watch(), List.of(), gate.maxLoss());
         // The baseline has what the earlier waves have added or switched on, and their undo takes that away.
         Changes undone = changes(
@@ -241,13 +271,13 @@ record Verifier(OnTargets.Poll poll, HealthGate gate) {
                 .isPresent();
     }
 
-    /** How long things have to work again after the undo. A device that was cut off returns only when its own timer ends. */
+    /** How long things have to work again after the undo has settled. A device that was cut off returns only when its own timer ends. */
     private Duration recoveryTime() {
         Policy policy = poll.policy();
         boolean isCutOff = stored().stream()
                 .flatMap(baseline -> baseline.logins().stream())
                 .anyMatch(target -> !poll.backends().reaches(new TargetId(target)));
         return policy.readyTimeout()
-                .plus(policy.confirmWithin().filter(_ -> isCutOff).orElse(gate.settle()));
+                .plus(policy.confirmWithin().filter(_ -> isCutOff).orElse(Duration.ZERO));
     }
 }

@@ -179,6 +179,11 @@ final class GnmiBackend implements Backend {
     }
 
     @Override
+    public boolean limitsCalls() {
+        return connection.throttling.isRecent() && !values.paths().has(DeviceProfile.Habit.REFUSES_WITH_EXHAUSTED);
+    }
+
+    @Override
     public boolean arbitrates() {
         return values.paths().profile().checksTerm() && takesTerm();
     }

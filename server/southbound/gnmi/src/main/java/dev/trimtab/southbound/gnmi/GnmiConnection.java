@@ -10,6 +10,7 @@ import dev.trimtab.proto.gnmi.CapabilityResponse;
 import dev.trimtab.proto.gnmi.gNMIGrpc;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import io.grpc.Channel;
+import io.grpc.ClientInterceptors;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
@@ -29,6 +30,8 @@ import org.jspecify.annotations.Nullable;
 final class GnmiConnection implements AutoCloseable {
     /** This backoff is for the first tries. gRPC's own back-off would soon let a backend that is back wait for two minutes. */
     private static final Backoff RETRIES = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(5));
+
+    final Throttling throttling = new Throttling();
 
     private final Dialer dialer;
     private final Runnable onSession;
@@ -66,7 +69,7 @@ final class GnmiConnection implements AutoCloseable {
         if (channel == null) {
             throw Status.UNAVAILABLE.withDescription(problem).asRuntimeException();
         }
-        return channel;
+        return ClientInterceptors.intercept(channel, throttling);
     }
 
     /**

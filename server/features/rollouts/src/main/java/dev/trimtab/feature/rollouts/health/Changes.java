@@ -120,7 +120,7 @@ public record Changes(Map<String, List<Edit>> byTarget) {
         return withoutKeys(new Path(node.elements().stream().limit(1).toList()));
     }
 
-    private static Path withoutKeys(Path path) {
+    static Path withoutKeys(Path path) {
         return new Path(
                 path.elements().stream().map(one -> new PathElement(one.name())).toList());
     }
@@ -140,7 +140,7 @@ public record Changes(Map<String, List<Edit>> byTarget) {
     }
 
     /** RFC 7223 has the state of the ports in a tree beside their configuration. */
-    private static String name(PathElement element) {
+    static String name(PathElement element) {
         String name = element.name().substring(element.name().indexOf(':') + 1);
         return name.equals("interfaces-state") ? "interfaces" : name;
     }

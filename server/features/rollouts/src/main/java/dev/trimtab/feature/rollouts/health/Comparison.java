@@ -65,7 +65,7 @@ public final class Comparison {
                         addNewFaults(target, key, check);
                     }
                 }));
-        differences.sort(Comparator.comparing(Difference::verdict));
+        differences.sort(Comparator.comparing(Difference::verdict).thenComparing(one -> one.kind() == Kind.PREFIXES));
     }
 
     private void compare(String target, String key, Check check) {
@@ -244,15 +244,18 @@ public final class Comparison {
                 .toList();
     }
 
-    /** A fault in an entry that does not work is judged with that entry, which may have been broken before, or be switched off. */
+    /** A fault in an entry that does not work is judged with that entry, which may have been broken before, or be switched off. A change has to be in effect there too. */
     private void addNewFaults(String target, String key, Check check) {
         Map<String, Item> known = before.items(target, key);
+        boolean isOfChange =
+                check.name().equals(HealthGate.DRIFT) || check.name().equals(HealthGate.STATE);
         check.items().forEach((place, item) -> {
             Path path = Path.parse(place);
             if (!known.containsKey(place)
-                    && entriesAround(target, path, tone -> tone != Tone.GOOD)
-                            .findAny()
-                            .isEmpty()) {
+                    && (isOfChange
+                            || entriesAround(target, path, tone -> tone != Tone.GOOD)
+                                    .findAny()
+                                    .isEmpty())) {
                 differences.add(new Difference(
                         target,
                         key,

@@ -20,7 +20,16 @@ public record HealthGate(Duration settle, String watch, List<String> expected, i
     public static final String WRITE = "write";
 
     /** The name of the loss of the change itself at a device. */
-    public static final String DRIFT = "drift";
+    static final String DRIFT = "drift";
+
+    /** The name of a changed value that is not in effect. */
+    static final String STATE = "state";
+
+    /** The name of a fall to no routes. */
+    static final String ROUTES = "routes";
+
+    /** The losses that a user expects by name, beside alarms and compliance rules. */
+    public static final List<String> NAMES = List.of(LOGIN, WRITE, DRIFT, STATE, ROUTES);
 
     private static final int SETTLE_SECONDS = 30;
     private static final int SETTLE_SECONDS_MAX = 3600;

@@ -5,6 +5,7 @@ import com.google.common.collect.HashMultimap;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
 import com.google.common.collect.SetMultimap;
+import com.google.common.collect.Sets;
 import dev.trimtab.api.platform.Faults;
 import dev.trimtab.api.platform.FeaturePorts;
 import dev.trimtab.api.rest.model.Hints;
@@ -46,18 +47,20 @@ public final class HealthReader {
     private static final int REASON_MAX = 400;
     private static final Item WORKS = new Item("works", Tone.GOOD);
     private static final Item LOST_CHANGE = new Item("no longer on the device", Tone.BAD);
+    private static final Item NOT_IN_EFFECT = new Item("not in effect", Tone.BAD);
 
     private final Sources sources;
     private final Map<String, Map<String, Check>> targets = new TreeMap<>();
     private final SetMultimap<String, String> suspended = HashMultimap.create();
     private final List<Gap> gaps = new ArrayList<>();
+    private boolean awaitsTwins;
 
     /** Where the health comes from. The {@code ownAlarms} are about rollouts, and say nothing new of a target. */
     public record Sources(
             Kernel kernel, Backends backends, Inquiries inquiries, FeaturePorts features, Set<String> ownAlarms) {}
 
     /** What one target has shown in its lists. */
-    private record Lists(TargetView view, Map<String, Check> checks, List<String> gaps) {}
+    private record Lists(TargetView view, Map<String, Check> checks, List<Gap> gaps, boolean awaitsTwins) {}
 
     public HealthReader(Sources sources) {
         this.sources = sources;
@@ -68,15 +71,19 @@ public final class HealthReader {
         Instant now = sources.kernel.clock().instant();
         Inquiries.Survey survey = sources.inquiries.survey(new Inquiries.Question(Set.copyOf(names), null, false));
         return read(names, survey, (view, lists) -> {
-            ListReader reader =
-                    reader(survey, view, Flaps.before(now, view.snapshot().time(), stream(view)));
+            ListReader reader = reader(
+                    survey,
+                    view,
+                    Flaps.before(now, view.snapshot().time(), stream(view)),
+                    new StateTwins(view.snapshot(), List.of()));
             reader.read(lists, Map.of());
-            return new Lists(view, reader.checks(), reader.gaps(lists));
+            return new Lists(view, reader.checks(), reader.gaps(lists), false);
         });
     }
 
     /**
-     * Reads again what a baseline has, and the lists in which some changes may have created entries. Blocks.
+     * Reads again what a baseline has, and the lists in which some changes may have created entries. Unless they are an undo, it also
+     * reads whether their values are in effect. Blocks.
      *
      * @param countsFalls false after an undo, when the falls since the baseline are those of the change
      */
@@ -94,14 +101,22 @@ public final class HealthReader {
                     .filter(list ->
                             !baseline.items(target, list.path).isEmpty() || changes.createsIn(target, list.node))
                     .toList();
+            var twins = new StateTwins(view.snapshot(), countsFalls ? changes.at(target) : List.of());
             ListReader reader =
-                    reader(survey, view, countsFalls ? Flaps.since(baseline, target, stream(view)) : Flaps.NONE);
+                    reader(survey, view, countsFalls ? Flaps.since(baseline, target, stream(view)) : Flaps.NONE, twins);
             reader.read(due, before);
-            List<String> untold = new ArrayList<>(reader.gaps(due));
+            List<Gap> untold = new ArrayList<>(reader.gaps(due));
             if (!changes.at(target).isEmpty() && hasOutdatedSessions(view)) {
-                untold.add(Snapshot.OLD_SESSIONS);
+                untold.add(Gap.of(target, Gap.Cause.OLD_SESSIONS));
             }
-            return new Lists(view, reader.checks(), untold);
+            if (twins.areUnread()) {
+                untold.add(Gap.of(target, Gap.Cause.UNREAD_TWINS));
+            }
+            Map<String, Check> checks = reader.checks();
+            checks.put(
+                    HealthGate.STATE,
+                    faults("The changed value", HealthGate.STATE, twins.notInEffect(), NOT_IN_EFFECT));
+            return new Lists(view, checks, untold, reader.awaitsTwins());
         });
     }
 
@@ -113,10 +128,10 @@ public final class HealthReader {
                 .isPresent();
     }
 
-    private ListReader reader(Inquiries.Survey survey, TargetView view, Flaps flaps) {
+    private ListReader reader(Inquiries.Survey survey, TargetView view, Flaps flaps, StateTwins twins) {
         List<BackendController> backends = sources.backends.of(view.snapshot().target());
         return new ListReader(
-                survey, view, backends.size() == 1 && backends.getFirst().isDevice(), flaps);
+                survey, view, backends.size() == 1 && backends.getFirst().isDevice(), flaps, twins);
     }
 
     private Function<Instant, List<Transition>> stream(TargetView view) {
@@ -159,7 +174,8 @@ public final class HealthReader {
                 .forEach(check ->
                         suspended.get(target).forEach(entry -> check.items().replace(entry, Snapshot.SUSPENDED)));
         checks(target).putAll(found.checks);
-        found.gaps.forEach(text -> gaps.add(new Gap(target, text)));
+        gaps.addAll(found.gaps);
+        awaitsTwins |= found.awaitsTwins;
     }
 
     private void add(Faults.Found found) {
@@ -194,6 +210,26 @@ public final class HealthReader {
                         .allMatch(one -> one.isDevice() && !one.hold().isOn());
     }
 
+    /** Notes what some targets have configured, and the lists that were read show no state of. Blocks. */
+    public HealthReader unwatchable(Set<String> names) {
+        Set<String> answered = new HashSet<>(Sets.intersection(names, targets.keySet()));
+        gaps.stream().filter(gap -> gap.cause() == Gap.Cause.THROTTLED).forEach(gap -> answered.remove(gap.target()));
+        ask(
+                        answered.stream()
+                                .map(TargetId::new)
+                                .filter(sources.backends::drives)
+                                .toList(),
+                        target -> sources.kernel
+                                .targets()
+                                .findLoaded(target)
+                                .map(view -> Unwatchable.at(
+                                        view.snapshot(), checks(target.value()).values(), sources.backends))
+                                .orElse(List.of()))
+                .forEach((target, subjects) ->
+                        subjects.forEach(subject -> gaps.add(new Gap(target.value(), subject, Gap.Cause.UNWATCHABLE))));
+        return this;
+    }
+
     /** Logs in anew to the devices of some targets, and probes the right to write. Blocks. */
     public HealthReader logins(Set<String> names, Inquiries.Occasion occasion) {
         ask(names.stream().map(TargetId::new).toList(), target -> sources.inquiries.logIn(target, occasion))
@@ -203,9 +239,9 @@ public final class HealthReader {
 
     private void add(String target, Backends.Login login) {
         if (login.access() == Backend.Access.NOT_TRIED) {
-            gaps.add(new Gap(target, "a new login, because the device calls home"));
+            gaps.add(Gap.of(target, "a new login, because the device calls home"));
         } else if (!login.failure().isEmpty()) {
-            gaps.add(new Gap(target, "a new login, because it fails already"));
+            gaps.add(Gap.of(target, "a new login, because it fails already"));
             login(target, new Item("fails: " + Ascii.truncate(login.failure(), REASON_MAX, "..."), Tone.BAD));
         } else {
             login(target, WORKS);
@@ -238,20 +274,33 @@ public final class HealthReader {
                                 .orElse(new RevertedEdits.Found(List.of(), false)))
                 .forEach((target, found) -> {
                     if (!found.isComplete()) {
-                        gaps.add(new Gap(target.value(), Snapshot.UNREAD_CHANGE));
+                        gaps.add(Gap.of(target.value(), Gap.Cause.UNREAD_CHANGE));
                     }
-                    Map<String, Item> lost = Maps.toMap(
-                            found.places().stream().map(Path::toString).toList(), _ -> LOST_CHANGE);
                     checks(target.value())
-                            .put("change", new Check(Kind.FAULTS, "The change", HealthGate.DRIFT, "", lost));
+                            .put("change", faults("The change", HealthGate.DRIFT, found.places(), LOST_CHANGE));
                 });
         return this;
+    }
+
+    private static Check faults(String title, String name, List<Path> places, Item item) {
+        return new Check(
+                Kind.FAULTS,
+                title,
+                name,
+                "",
+                new LinkedHashMap<>(
+                        Maps.toMap(places.stream().map(Path::toString).toList(), _ -> item)));
+    }
+
+    /** Whether a device has not answered the question if the changed values are in effect. */
+    public boolean awaitsTwins() {
+        return awaitsTwins;
     }
 
     /** Whether the configuration of a device could not be read, although it is one that can be. */
     public boolean awaitsConfiguration() {
         return gaps.stream()
-                .filter(gap -> gap.text().equals(Snapshot.UNREAD_CHANGE))
+                .filter(gap -> gap.cause() == Gap.Cause.UNREAD_CHANGE)
                 .flatMap(gap -> sources.backends.of(new TargetId(gap.target())).stream())
                 .anyMatch(device -> device.connection().drift().readsBack());
     }

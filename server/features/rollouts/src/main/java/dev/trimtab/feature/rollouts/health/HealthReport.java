@@ -104,6 +104,7 @@ public final class HealthReport {
     /** Names each gap once, with its targets. */
     public List<String> unwatched(List<Gap> gaps) {
         return gaps.stream()
+                .filter(gap -> gap.cause() != Gap.Cause.UNWATCHABLE) // those are blind spots
                 .filter(gap -> visibility.apply(gap.target()).isPresent())
                 .collect(Collectors.groupingBy(
                         Gap::text, TreeMap::new, Collectors.mapping(Gap::target, Collectors.toList())))
@@ -143,15 +144,17 @@ public final class HealthReport {
     }
 
     private String sentence(BlindSpot spot) {
-        if (spot.part().isEmpty()) {
-            return "the right to write is not watched";
-        }
-        if (spot.part().equals(BlindSpot.CHANGE)) {
-            return Snapshot.UNREAD_CHANGE;
-        }
-        if (spot.part().equals(BlindSpot.SESSIONS)) {
-            return Snapshot.OLD_SESSIONS;
-        }
+        return switch (spot.cause()) {
+            case PART -> ofPart(spot);
+            case SUBJECT -> spot.part() + " are not watched";
+            case RIGHT_TO_WRITE -> "the right to write is not watched";
+            case UNREAD_CHANGE -> Gap.Cause.UNREAD_CHANGE.text;
+            case UNREAD_TWINS -> Gap.Cause.UNREAD_TWINS.text;
+            case OLD_SESSIONS -> Gap.Cause.OLD_SESSIONS.text;
+        };
+    }
+
+    private String ofPart(BlindSpot spot) {
         boolean isVisible = visibility
                 .apply(spot.target())
                 .filter(one -> one.visible(Path.parse(spot.part())))

@@ -4,6 +4,7 @@ import dev.trimtab.api.rest.overview.ListHealth;
 import dev.trimtab.api.rest.overview.ListHealth.Tone;
 import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.feature.rollouts.health.Snapshot.Check;
+import dev.trimtab.feature.rollouts.health.Snapshot.Gap;
 import dev.trimtab.feature.rollouts.health.Snapshot.Item;
 import dev.trimtab.feature.rollouts.health.Snapshot.Kind;
 import dev.trimtab.feature.rollouts.health.Snapshot.Reading;
@@ -14,6 +15,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the watched lists of one target, once. A list without a fresh reading gets no check. Not thread-safe. */
@@ -22,16 +24,18 @@ final class ListReader {
     private final TargetView target;
     private final boolean isDevice;
     private final Flaps flaps;
+    private final StateTwins twins;
     private final Map<WatchedList, Check> checks = new LinkedHashMap<>();
     private boolean isThrottled;
     private boolean isSilent;
 
     /** @param isDevice whether the target's only backend is a device */
-    ListReader(Inquiries.Survey survey, TargetView target, boolean isDevice, Flaps flaps) {
+    ListReader(Inquiries.Survey survey, TargetView target, boolean isDevice, Flaps flaps, StateTwins twins) {
         this.survey = survey;
         this.target = target;
         this.isDevice = isDevice;
         this.flaps = flaps;
+        this.twins = twins;
     }
 
     /**
@@ -47,8 +51,19 @@ final class ListReader {
                         return earlier == null ? isOpen(list) : earlier == way;
                     })
                     .toList();
-            if (!due.isEmpty()) {
-                FreshState state = survey.state(target, way, nodes(due));
+            boolean readsTwins = twins.areOpen() && !isSilent;
+            if (!due.isEmpty() || readsTwins) {
+                List<Path> nodes = nodes(due);
+                FreshState state = survey.state(
+                        target,
+                        way,
+                        Stream.concat(
+                                        nodes.stream(),
+                                        twins.nodes(nodes).stream().filter(_ -> readsTwins))
+                                .toList());
+                if (readsTwins) {
+                    twins.compare(state);
+                }
                 isThrottled |= state.isThrottled();
                 isSilent |= way == Reading.ANSWER && state.view() == null;
                 due.forEach(list -> state.of(list.node).ifPresent(view -> add(list, view, way)));
@@ -84,7 +99,7 @@ final class ListReader {
                             : item);
         }
         Reading from = reported(items) > 0 ? way : null;
-        checks.put(list, new Check(list.kind, list.title, "", list.path, items, from, isDevice));
+        checks.put(list, new Check(list.kind, list.title, list.name(), list.path, items, from, isDevice));
     }
 
     private static boolean hasReturned(Item item) {
@@ -114,11 +129,20 @@ final class ListReader {
         return all;
     }
 
+    /** Whether the twins may be read later, since the device has not answered. */
+    boolean awaitsTwins() {
+        return isDevice && isSilent && twins.areOpen();
+    }
+
     /** Says what of some lists is not watched, and why. */
-    List<String> gaps(List<WatchedList> lists) {
-        if (isThrottled) {
-            return List.of(Snapshot.THROTTLED);
-        }
+    List<Gap> gaps(List<WatchedList> lists) {
+        String name = target.snapshot().target().value();
+        return isThrottled
+                ? List.of(Gap.of(name, Gap.Cause.THROTTLED))
+                : reasons(lists).stream().map(text -> Gap.of(name, text)).toList();
+    }
+
+    private List<String> reasons(List<WatchedList> lists) {
         if (checks.isEmpty()) {
             return List.of("its state, because "
                     + (lists.isEmpty()

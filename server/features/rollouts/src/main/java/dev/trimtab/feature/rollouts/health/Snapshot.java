@@ -7,7 +7,9 @@ import dev.trimtab.model.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,17 +32,13 @@ public record Snapshot(Map<String, Map<String, Check>> targets, List<Gap> gaps, 
     /** A device may answer requests from a cache. */
     static final Item DISPUTED = new Item("works by its answer, and not by its stream", Tone.WAITING);
 
-    static final String THROTTLED = "its state, because the device limits our calls";
-    static final String UNREAD_CHANGE = "no read shows that the change is still in place";
-    static final String OLD_SESSIONS = "some devices keep their old settings, so they may fail when they attach again";
-
     /** What a check looks at. */
     public enum Kind {
         /** The entries of a list, each of which counts. */
         ENTRIES,
         /** Entries that come and go, of which a share counts. No rule of their hint has the tone {@code bad}. */
         ROAMING,
-        /** The number of accepted prefixes. Only a fall to none counts. */
+        /** A number of prefixes or routes. Only a fall to none counts. */
         PREFIXES,
         /** A new login, or the probe of its right to write. */
         LOGIN,
@@ -53,7 +51,7 @@ public record Snapshot(Map<String, Map<String, Check>> targets, List<Gap> gaps, 
     /**
      * One kind of thing at one target.
      *
-     * @param name by which a user expects its loss; empty for a list
+     * @param name by which a user expects its loss; empty for most lists
      * @param source the path of the list, or that of the compliance rule in {@code system}; otherwise empty
      * @param items by their paths
      * @param from where the items of a list come from; null if nothing is reported there
@@ -118,7 +116,41 @@ public record Snapshot(Map<String, Map<String, Check>> targets, List<Gap> gaps, 
     }
 
     /** Something that cannot be compared. The text has no values, since each reader of the target sees it. */
-    public record Gap(String target, String text) {}
+    public record Gap(String target, String text, Cause cause) {
+        /** Why it cannot. Some causes always have the same text. */
+        public enum Cause {
+            THROTTLED("its state, because the device limits our calls"),
+            UNREAD_CHANGE("no read shows that the change is still in place"),
+            UNREAD_TWINS("no read shows that the changed values are in effect"),
+            OLD_SESSIONS("some devices keep their old settings, so they may fail when they attach again"),
+            /** The text names something that the device has configured, and shows no state of. */
+            UNWATCHABLE(""),
+            OTHER("");
+
+            final String text;
+
+            Cause(String text) {
+                this.text = text;
+            }
+        }
+
+        public Gap { // release 0.8.0 has stored only the text
+            cause = Objects.requireNonNullElseGet(
+                    cause,
+                    () -> Stream.of(Cause.values())
+                            .filter(one -> one.text.equals(text))
+                            .findFirst()
+                            .orElse(Cause.OTHER));
+        }
+
+        static Gap of(String target, Cause cause) {
+            return new Gap(target, cause.text, cause);
+        }
+
+        static Gap of(String target, String text) {
+            return new Gap(target, text, Cause.OTHER);
+        }
+    }
 
     /** Only what a later comparison needs: what works, and the faults that are there already. */
     public Snapshot baseline() {
@@ -148,7 +180,7 @@ public record Snapshot(Map<String, Map<String, Check>> targets, List<Gap> gaps, 
 
     /** Whether a device has put off a reading. */
     public boolean wasThrottled() {
-        return gaps.stream().anyMatch(gap -> gap.text().equals(THROTTLED));
+        return gaps.stream().anyMatch(gap -> gap.cause() == Gap.Cause.THROTTLED);
     }
 
     /** The items of a check; none if it was not made. */

@@ -117,6 +117,11 @@ final class WatchedList {
                         .isPresent();
     }
 
+    /** By which a user expects a loss in it, beside its paths; empty for none. */
+    String name() {
+        return standard.path("subject").asText().equals(HealthGate.ROUTES) ? HealthGate.ROUTES : "";
+    }
+
     private boolean isCounted() {
         return rules.isEmpty() && standard.has("count");
     }
@@ -174,7 +179,8 @@ final class WatchedList {
             return Snapshot.NO_DATA;
         }
         List<String> all = values == null ? List.of() : Splitter.on(", ").splitToList(values);
-        String working = standard.at("/count/value").asText("accepted");
+        String working =
+                standard.at("/count/value").asText(standard.at("/count/word").asText("accepted"));
         int count = kind == Kind.PREFIXES
                 ? Ints.saturatedCast(
                         Optional.ofNullable(Longs.tryParse(all.getFirst())).orElse(0L))

@@ -32,8 +32,8 @@ final class StandardHintsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "openconfig, openconfig-network-instance openconfig-ospf-types openconfig-interfaces openconfig-lacp openconfig-bfd, 11",
-        "ietf, ietf-interfaces ietf-routing ietf-ospf ietf-isis ietf-bfd ietf-bfd-ip-sh ietf-bfd-ip-mh ietf-bfd-lag, 9"
+        "openconfig, openconfig-network-instance openconfig-ospf-types openconfig-interfaces openconfig-lacp openconfig-bfd openconfig-aft-summary, 16",
+        "ietf, ietf-interfaces ietf-routing ietf-ospf ietf-isis ietf-bfd ietf-bfd-ip-sh ietf-bfd-ip-mh ietf-bfd-lag ietf-rib-extension, 10"
     })
     void hintsFitThePublishedModules(String corpus, String modules, int lists) throws IOException {
         assumeTrue(Files.isDirectory(CORPORA.resolve(corpus)), "the public modules are not there");
@@ -42,6 +42,8 @@ final class StandardHintsTest {
         Map<String, JsonNode> hints = StandardHints.of(model);
 
         assertThat(hints.keySet()).hasSize(lists);
+        assertThat(StandardHints.subjects(model).keySet())
+                .contains("ports", "routes", "OSPF neighbours", "IS-IS adjacencies", "BFD sessions");
         hints.forEach((list, hint) -> {
             Stream.concat(Stream.of(hint.path("count")), hint.path("health").valueStream())
                     .filter(rule -> rule.has("value")

@@ -32,8 +32,10 @@ import dev.trimtab.contract.transactions.TransactionsApi;
 import dev.trimtab.contract.workflows.ReasonDto;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -155,9 +157,17 @@ public final class RolloutCommands implements FeatureCommands, RolloutOption.Sta
         var whyPaused = pause.reason();
         pause.sends(id -> Call.of(RolloutsApi.PAUSE_ROLLOUT, id).body(new ReasonDto(whyPaused.get())));
 
-        var resume = new Action(rollouts.verb("resume", "Resumes a paused or failed rollout."));
+        var resume = new Action(
+                rollouts.verb(
+                        "resume",
+                        "Resumes a paused or failed rollout. If it is rolling back or is an undo, this shows the progress until it ends."));
         var consent = resume.verb.options(new ConsentOption());
-        resume.sends(id -> consent.addTo(Call.of(RolloutsApi.RESUME_ROLLOUT, id)));
+        var detach = resume.verb.flag("--detach", "returns at once, also from a rollback or an undo");
+        resume.sends(
+                id -> consent.addTo(Call.of(RolloutsApi.RESUME_ROLLOUT, id)),
+                resumed -> !detach.get()
+                        && (resumed.undoes() != null
+                                || Set.of("going-back", "rolled-back", "failed").contains(resumed.status())));
 
         var abort = new Action(rollouts.verb(
                 "abort", "Aborts a rollout, and undoes its changes. One that is catching up only stops waiting."));
@@ -255,8 +265,16 @@ public final class RolloutCommands implements FeatureCommands, RolloutOption.Sta
         }
 
         void sends(Function<String, Call<?, RolloutDto>> request) {
+            sends(request, _ -> false);
+        }
+
+        /** @param isFollowed whether an answer is followed without the option */
+        void sends(Function<String, Call<?, RolloutDto>> request, Predicate<RolloutDto> isFollowed) {
             OutputOptions output = verb.output();
-            verb.runs(api -> print(api, request.apply(id.apply(api)), output, follow.get()));
+            verb.runs(api -> {
+                JsonNode answer = request.apply(id.apply(api)).json(api);
+                return print(api, answer, output, follow.get() || isFollowed.test(RolloutDto.of(answer)));
+            });
         }
     }
 

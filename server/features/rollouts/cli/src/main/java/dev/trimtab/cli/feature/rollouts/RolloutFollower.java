@@ -22,7 +22,7 @@ record RolloutFollower(ApiClient api, OutputOptions output) {
     private static final Duration SILENCE_MAX = Duration.ofMinutes(2);
     private static final Set<String> UNDER_WAY = Set.of("running", "paused", "going-back");
 
-    /** Gives the exit code. A rollout that only waits for skipped clusters has succeeded. */
+    /** Gives the exit code. A rollout that only waits for skipped clusters has succeeded, unless it is an undo. */
     int follow(JsonNode start) {
         JsonNode json = start;
         var first = RolloutDto.of(start);
@@ -57,7 +57,10 @@ record RolloutFollower(ApiClient api, OutputOptions output) {
         RolloutDto end = rollout;
         output.printOneOfMany(
                 json, () -> new Lines().add("").addAll(RolloutText.details(end)).toList());
-        return Set.of("completed", "catching-up").contains(end.status()) ? ExitCode.OK : exitCodeOfFailure(end);
+        if (!Set.of("completed", "catching-up").contains(end.status())) {
+            return exitCodeOfFailure(end);
+        }
+        return end.partialOr(false) ? ExitCode.NO_VERDICT : ExitCode.OK;
     }
 
     private static int exitCodeOfFailure(RolloutDto rollout) {

@@ -49,7 +49,8 @@ final class RolloutText {
     private static String status(RolloutDto rollout) {
         RolloutUndoDto undo = rollout.undo();
         if (undo == null) {
-            return rollout.status();
+            return rollout.status()
+                    + (rollout.partialOr(false) && rollout.status().equals("completed") ? ", partly undone" : "");
         }
         if (!undo.status().equals("completed")) {
             return rollout.status() + ", undo " + undo.status();

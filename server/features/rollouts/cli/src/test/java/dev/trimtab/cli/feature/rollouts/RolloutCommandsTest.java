@@ -102,4 +102,37 @@ class RolloutCommandsTest {
                     .containsExactly("POST /api/v1/rollouts/changes", "POST /api/v1/rollouts/changes?policy=careful");
         }
     }
+
+    @Test
+    void undoThatHasNotReachedAMemberDoesNotSucceed() throws IOException {
+        try (var server = new ScriptedServer()) {
+            server.answer("GET /api/v1/rollouts?deployment=a1&limit=1000", 200, "{\"total\": 0, \"rollouts\": []}");
+            server.answer("POST /api/v1/rollouts/a1/undo/preview", 200, """
+                {"waves": [], "change": {"changed": true, "targets": []}}""");
+            server.answer("POST /api/v1/rollouts/a1/undo", 201, """
+                {"id": "b2", "kind": "change", "undoes": "a1", "status": "completed", "partial": true}""");
+
+            CommandRun run = new CommandRun.Place(folder).run("rollouts", "undo", "--server", server.url(), "a1", "-y");
+
+            assertThat(run.code()).isEqualTo(3);
+            assertThat(run.out()).contains("partly undone");
+        }
+    }
+
+    @Test
+    void resumedRollbackEndsWithItsNewVerdict() throws IOException {
+        try (var server = new ScriptedServer()) {
+            String rollout = """
+                {"id": "a1", "kind": "change", "status": "%s",
+                 "verification": {"transaction": 9, "outcome": "%s", "totals": [], "differences": [], "unwatched": []}}""";
+            server.answer("GET /api/v1/rollouts?deployment=a1&limit=1000", 200, "{\"total\": 0, \"rollouts\": []}");
+            server.answer("POST /api/v1/rollouts/a1/resume", 200, rollout.formatted("going-back", "failed"));
+            server.answer("GET /api/v1/rollouts/a1", 200, rollout.formatted("rolled-back", "recovered"));
+
+            CommandRun run = new CommandRun.Place(folder).run("rollouts", "resume", "--server", server.url(), "a1");
+
+            assertThat(run.code()).isEqualTo(5);
+            assertThat(run.out()).contains("undone, and recovered").doesNotContain("failed");
+        }
+    }
 }
