@@ -14,7 +14,7 @@ export const home = new URL('../../../', import.meta.url).pathname;
 const SHORT_LIVED = readFileSync(join(home, 'test/runner/short-lived.options'), 'utf8').match(/^-.*/gm).join(' ');
 
 /** A busy machine must not turn a write into a 503. */
-const PATIENT = 'plugin-timeout-ms = 60000\n';
+const PATIENT = 'plugin-timeout-ms = 60000\ncommit-timeout-ms = 60000\n';
 
 let running;
 
