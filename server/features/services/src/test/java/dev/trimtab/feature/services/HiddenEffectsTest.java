@@ -35,7 +35,7 @@ final class HiddenEffectsTest {
                     .allSatisfy(effects -> assertThat(effects)
                             .singleElement()
                             .asString()
-                            .contains("acme", "cannot repair")
+                            .contains("acme", "a destructive effect")
                             .doesNotContain("core"));
         }
     }
