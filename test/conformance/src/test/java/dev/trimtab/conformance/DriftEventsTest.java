@@ -176,6 +176,17 @@ class DriftEventsTest {
     }
 
     @Test
+    void junosIsNotSubscribedInItsSessionForReadsAlthoughItAnnouncesInterleave() throws IOException {
+        device = new SimulatedDevice(
+                Vendor.JUNOS, Map.of("router", RouterTarget.yang()), Habit.NOTIFICATIONS, Habit.INTERLEAVE);
+        target = RouterTarget.add(clients, device.credentials(device.port()), device.port(), REPORT + WEEKLY);
+        target.apply("PUT", "/configuration", "{'host-name':'a'}");
+
+        awaitState("\"drift-detection\":\"timer\"", "connection/netconf/notification-session");
+        assertThat(device.operations()).doesNotContain("create-subscription");
+    }
+
+    @Test
     void deviceThatDropsSubscribersIsStillRead() throws IOException {
         manage(REPORT, Habit.NOTIFICATIONS, Habit.INTERLEAVE, Habit.DROPS_SUBSCRIBERS);
 

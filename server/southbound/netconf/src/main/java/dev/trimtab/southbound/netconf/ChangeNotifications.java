@@ -43,7 +43,7 @@ final class ChangeNotifications {
         this.connection = connection;
         this.main = live.session();
         this.listener = listener;
-        this.sharesReader = main.has("interleave") && !settings.hasNotificationSession();
+        this.sharesReader = main.profile().interleaves(main) && !settings.hasNotificationSession();
         this.hasEvent = live.modules().stream().anyMatch(module -> module.name().equals(MODULE));
         if (!main.has("notification")) {
             refusal = "the device has no notifications";

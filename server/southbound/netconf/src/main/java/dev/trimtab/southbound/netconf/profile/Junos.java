@@ -50,6 +50,12 @@ record Junos(boolean isNative) implements Profile {
         }
     }
 
+    /** Junos always announces {@code :interleave}, but answers on such a session only if its configuration allows that too. */
+    @Override
+    public boolean interleaves(NetconfSession session) {
+        return false;
+    }
+
     /** The lock on the candidate covers the whole configuration. */
     @Override
     public boolean locksBoth() {

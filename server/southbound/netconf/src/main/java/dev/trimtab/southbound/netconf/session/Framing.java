@@ -11,6 +11,8 @@ import java.io.OutputStream;
 /** Splits a stream into messages: by an end mark, or in chunks. Source: RFC 6242, section 4. One thread may send while another receives. */
 final class Framing {
     private static final String END = "]]>]]>";
+    private static final String END_OF_CHUNKS = "\n##\n";
+    private static final int BLOCK = 4096;
     private static final int SIZE_DIGITS_MAX = 10;
 
     private final BufferedInputStream in;
@@ -31,11 +33,27 @@ final class Framing {
     void send(String xml) throws IOException {
         byte[] bytes = ("<?xml version=\"1.0\" encoding=\"UTF-8\"?>" + xml).getBytes(UTF_8);
         if (isChunked) {
-            out.write(("\n#" + bytes.length + "\n").getBytes(UTF_8));
+            out.write(chunked(bytes));
+        } else {
+            out.write(bytes);
+            out.write(END.getBytes(UTF_8));
         }
-        out.write(bytes);
-        out.write((isChunked ? "\n##\n" : END).getBytes(UTF_8));
         out.flush();
+    }
+
+    /** Some devices read in blocks. They end the session at a chunk of several blocks, and miss an end mark that lies in two. */
+    private static byte[] chunked(byte[] message) {
+        var wire = new ByteArrayOutputStream(message.length + 64);
+        for (int at = 0; at < message.length; at += BLOCK) {
+            int size = Math.min(BLOCK, message.length - at);
+            wire.writeBytes(("\n#" + size + "\n").getBytes(UTF_8));
+            wire.write(message, at, size);
+        }
+        if (wire.size() % BLOCK > BLOCK - END_OF_CHUNKS.length()) {
+            wire.writeBytes("\n#1\n ".getBytes(UTF_8));
+        }
+        wire.writeBytes(END_OF_CHUNKS.getBytes(UTF_8));
+        return wire.toByteArray();
     }
 
     /** The next message, without white space and NULs before it. */

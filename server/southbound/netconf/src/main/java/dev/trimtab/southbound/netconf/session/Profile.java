@@ -46,6 +46,11 @@ public interface Profile {
         return Optional.empty();
     }
 
+    /** Whether a session with a subscription answers other operations too. */
+    default boolean interleaves(NetconfSession session) {
+        return session.has("interleave");
+    }
+
     /** Whether a confirmed commit that is refused is known to start the timer. */
     default boolean startsTimerAtRefusal() {
         return false;
