@@ -33,6 +33,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
@@ -138,19 +139,22 @@ record DeviceValues(DevicePaths paths) {
      */
     List<Reading> readings(List<Notification> notifications, Path asked) throws BackendRefusedException {
         List<Reading> readings = new ArrayList<>();
-        try {
-            for (Notification notification : notifications) {
-                for (Update update : notification.getUpdateList()) {
-                    Path path = paths.decode(notification.getPrefix(), update.getPath(), asked);
-                    if (!isNothing(update.getVal())) {
-                        readings.add(reading(path, update));
-                    }
-                }
+        for (Notification notification : notifications) {
+            for (Update update : notification.getUpdateList()) {
+                reading(notification, update, asked).ifPresent(readings::add);
             }
+        }
+        return readings;
+    }
+
+    /** Decodes one update of a notification. Returns empty if the device says with it that it has nothing there. */
+    Optional<Reading> reading(Notification notification, Update update, Path asked) throws BackendRefusedException {
+        try {
+            Path path = paths.decode(notification.getPrefix(), update.getPath(), asked);
+            return isNothing(update.getVal()) ? Optional.empty() : Optional.of(reading(path, update));
         } catch (CodecException | UncheckedIOException e) {
             throw new BackendRefusedException("the answer is not understood: " + e.getMessage());
         }
-        return readings;
     }
 
     private boolean isNothing(TypedValue value) {
@@ -174,8 +178,16 @@ record DeviceValues(DevicePaths paths) {
         }
     }
 
-    /** Such devices do not wrap what they stream. */
+    /** Some devices put a list entry into an array. Those that wrap their answers in the name of the node do not wrap what they stream. */
     private Value unwrapped(Path path, Value value) {
+        if (!path.isRoot()
+                && !path.elements().getLast().keys().isEmpty()
+                && value instanceof Value.Json(byte[] entries, boolean isIetf)
+                && entries.length > 0
+                && entries[0] == '['
+                && parse(entries).size() == 1) {
+            return new Value.Json(bytes(parse(entries).get(0)), isIetf);
+        }
         if (!paths.profile().wrapsValues()
                 || path.isRoot()
                 || !(value instanceof Value.Json(byte[] json, boolean ietf))) {

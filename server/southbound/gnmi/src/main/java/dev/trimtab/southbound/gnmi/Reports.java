@@ -12,14 +12,17 @@ import dev.trimtab.proto.gnmi.SubscribeRequest;
 import dev.trimtab.proto.gnmi.SubscribeResponse;
 import dev.trimtab.proto.gnmi.Subscription;
 import dev.trimtab.proto.gnmi.SubscriptionList;
+import dev.trimtab.proto.gnmi.Update;
 import dev.trimtab.proto.gnmi.ext.Extension;
 import dev.trimtab.proto.gnmi.gNMIGrpc;
+import dev.trimtab.southbound.backend.Backend.Reading;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.ReportListener;
 import io.grpc.Channel;
 import io.grpc.Status;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -122,15 +125,29 @@ final class Reports implements ClientResponseObserver<SubscribeRequest, Subscrib
         requireNonNull(request).request(1);
     }
 
+    /** A delete or an update that is not understood costs only itself. */
     private void tell(Notification notification) {
-        try {
-            List<Path> gone = notification.getDeleteList().stream()
-                    .map(deleted -> values.paths().decode(notification.getPrefix(), deleted, path))
-                    .toList();
-            follower.told(gone, values.readings(List.of(notification), path));
-        } catch (BackendRefusedException | CodecException e) {
-            log.atWarn().addKeyValue("target", target).setCause(e).log("a report is not understood");
+        List<Path> gone = new ArrayList<>();
+        List<Reading> news = new ArrayList<>();
+        Exception first = null;
+        for (var deleted : notification.getDeleteList()) {
+            try {
+                gone.add(values.paths().decode(notification.getPrefix(), deleted, path));
+            } catch (CodecException e) {
+                first = first == null ? e : first;
+            }
         }
+        for (Update update : notification.getUpdateList()) {
+            try {
+                values.reading(notification, update, path).ifPresent(news::add);
+            } catch (BackendRefusedException e) {
+                first = first == null ? e : first;
+            }
+        }
+        if (first != null) {
+            log.atWarn().addKeyValue("target", target).setCause(first).log("a part of a report is not understood");
+        }
+        follower.told(gone, news);
     }
 
     @Override

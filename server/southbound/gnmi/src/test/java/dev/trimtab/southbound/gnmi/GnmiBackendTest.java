@@ -62,6 +62,7 @@ class GnmiBackendTest {
     private final List<SetRequest> sets = new CopyOnWriteArrayList<>();
     private volatile boolean subscribes = true;
     private volatile boolean resets;
+    private volatile List<Update> unreadable = List.of();
     private final List<SubscribeRequest> subscriptions = new CopyOnWriteArrayList<>();
     private final AtomicInteger connections = new AtomicInteger();
     private volatile Function<SetRequest, Status> judge = _ -> Status.OK;
@@ -127,6 +128,7 @@ class GnmiBackendTest {
                     answer.onNext(SubscribeResponse.newBuilder()
                             .setUpdate(Notification.newBuilder()
                                     .setPrefix(GnmiPaths.encode(PORT, "openconfig"))
+                                    .addAllUpdate(unreadable)
                                     .addUpdate(Update.newBuilder()
                                             .setPath(GnmiPaths.encode(Path.parse("/config/mtu")))
                                             .setVal(TypedValue.newBuilder().setUintVal(9000))))
@@ -324,6 +326,17 @@ class GnmiBackendTest {
 
         Listener next = follow();
         await().untilAsserted(() -> assertThat(next.told).containsExactly(MTU));
+    }
+
+    @Test
+    void updateThatCannotBeReadDoesNotCostTheOthersOfItsNotification() {
+        unreadable = List.of(Update.newBuilder()
+                .setPath(GnmiPaths.encode(Path.parse("/state")))
+                .build());
+
+        Listener listener = follow();
+
+        await().untilAsserted(() -> assertThat(listener.told).containsExactly(MTU));
     }
 
     @Test
