@@ -107,7 +107,8 @@ final class ModelsAddCommand implements Callable<Integer> {
             description = {
                 "a nonstandard use of YANG in the modules:",
                 "anchored-patterns (^ and $ are anchors),",
-                "typed-comparisons (. = false() compares the value)"
+                "typed-comparisons (. = false() compares the value),",
+                "absent-unequal, any-module-names or conditional-musts"
             })
     private Set<String> quirks = Set.of();
 

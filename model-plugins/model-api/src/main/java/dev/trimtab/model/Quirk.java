@@ -12,6 +12,15 @@ public enum Quirk {
     /** A boolean leaf is compared with {@code true()} or {@code false()} by its value. XPath only asks whether it exists. */
     TYPED_COMPARISONS,
 
+    /** A node that does not exist is unequal to every value, also to {@code false()}. In XPath, {@code !=} is false then. */
+    ABSENT_UNEQUAL,
+
+    /** A name without a prefix in an expression also means a node of another module, if its own module has none there. */
+    ANY_MODULE_NAMES,
+
+    /** An extension named {@code if-feature} in a {@code must} makes that rule depend on features. */
+    CONDITIONAL_MUSTS,
+
     /** A faulty statement or module is left out with a warning. Otherwise it refuses the model. */
     LENIENT;
 

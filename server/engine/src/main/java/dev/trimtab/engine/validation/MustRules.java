@@ -21,6 +21,7 @@ final class MustRules {
             return List.of();
         }
         return constrained.getMustConstraints().stream()
+                .filter(must -> FeatureConditions.hold(must, compiler.description()))
                 .map(must -> rule(node, must, compiler, indexes))
                 .flatMap(Optional::stream)
                 .toList();

@@ -2,6 +2,8 @@ package dev.trimtab.engine.xpath;
 
 import dev.trimtab.engine.expression.AxisName;
 import dev.trimtab.engine.expression.Expression;
+import dev.trimtab.engine.expression.Operator;
+import dev.trimtab.model.Quirk;
 import dev.trimtab.model.XPathExtension;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -17,12 +19,14 @@ final class ExprCompiler {
     private final Identities identities;
     private final Extensions extensions;
     private final TypedComparisons booleans;
+    private final boolean isAbsentUnequal;
 
-    ExprCompiler(Identities identities, Extensions extensions, TypedComparisons booleans) {
+    ExprCompiler(Identities identities, Extensions extensions, TypedComparisons booleans, Set<Quirk> quirks) {
         this.booleans = booleans;
+        this.isAbsentUnequal = quirks.contains(Quirk.ABSENT_UNEQUAL);
         this.identities = identities;
         this.extensions = extensions;
-        this.paths = new PathCompiler(this, extensions);
+        this.paths = new PathCompiler(this, extensions, quirks.contains(Quirk.ANY_MODULE_NAMES));
         this.yangFunctions = new YangFunctionCompiler(this, identities);
         this.functions = new FunctionCompiler(this, yangFunctions, extensions);
     }
@@ -189,11 +193,37 @@ final class ExprCompiler {
             case DIVIDE -> (Expr.OfNumber) context -> left.asNumber(context) / right.asNumber(context);
             case REMAINDER -> (Expr.OfNumber) context -> left.asNumber(context) % right.asNumber(context);
             case EQUAL, NOT_EQUAL, GREATER, GREATER_OR_EQUAL, LESS, LESS_OR_EQUAL ->
-                Comparison.of(binary.operator())
-                        .compile(
-                                booleans.comparable(left, leftSide.places(), binary.right(), scope),
-                                booleans.comparable(right, rightSide.places(), binary.left(), scope));
+                comparison(
+                        binary.operator(),
+                        new Side(left, booleans.comparable(left, leftSide.places(), binary.right(), scope)),
+                        new Side(right, booleans.comparable(right, rightSide.places(), binary.left(), scope)));
         };
+    }
+
+    /** One side of a comparison, as it is written and as it is compared. */
+    private record Side(Expr written, Expr compared) {
+        /** Whether it has nodes that meet a boolean, which only asks whether they exist. */
+        boolean asksForExistence(Side other) {
+            return compared instanceof Expr.OfNodes && other.compared instanceof Expr.OfBoolean;
+        }
+
+        boolean isAbsent(Context context) {
+            return written instanceof Expr.OfNodes nodes
+                    && nodes.select(context).isEmpty();
+        }
+    }
+
+    private Expr comparison(Operator operator, Side left, Side right) {
+        Expr.OfBoolean plain = Comparison.of(operator).compile(left.compared(), right.compared());
+        if (!isAbsentUnequal
+                || (operator != Operator.EQUAL && operator != Operator.NOT_EQUAL)
+                || left.asksForExistence(right)
+                || right.asksForExistence(left)) {
+            return plain;
+        }
+        return (Expr.OfBoolean) context -> left.isAbsent(context) == right.isAbsent(context)
+                ? plain.asBoolean(context)
+                : operator == Operator.NOT_EQUAL;
     }
 
     private Typed union(Expression.Union union, Scope scope) {

@@ -16,8 +16,10 @@ final class PathCompiler {
     private final ExprCompiler exprs;
     private final KeyLookups lookups;
     private final Extensions extensions;
+    private final boolean takesAnyModule;
 
-    PathCompiler(ExprCompiler exprs, Extensions extensions) {
+    PathCompiler(ExprCompiler exprs, Extensions extensions, boolean takesAnyModule) {
+        this.takesAnyModule = takesAnyModule;
         this.exprs = exprs;
         this.lookups = new KeyLookups(exprs);
         this.extensions = extensions;
@@ -56,7 +58,7 @@ final class PathCompiler {
         List<Step> compiled = new ArrayList<>();
         for (Expression.Step step : joined(steps)) {
             Axis axis = axis(step);
-            NodeMatcher test = scope.matcher(step, places.stream().flatMap(axis::places));
+            NodeMatcher test = matcher(step, axis, places, scope);
             places = places.stream()
                     .flatMap(axis::places)
                     .filter(place -> test.accepts(place.schema()))
@@ -68,6 +70,21 @@ final class PathCompiler {
             compiled.add(step(axis, test, lookup, step.predicates(), scope.at(places)));
         }
         return new Typed(new LocationPath(from, compiled).toExpr(), places);
+    }
+
+    private NodeMatcher matcher(Expression.Step step, Axis axis, Set<Place> from, Scope scope) {
+        NodeMatcher own = scope.matcher(step, from.stream().flatMap(axis::places));
+        if (!takesAnyModule || !(step.test() instanceof NodeTest.Named named) || named.module() != null) {
+            return own;
+        }
+        List<XSchema> candidates = from.stream()
+                .flatMap(axis::places)
+                .map(Place::schema)
+                .filter(schema -> !schema.isText() && schema.node().name().equals(named.name()))
+                .toList();
+        return candidates.isEmpty() || candidates.stream().anyMatch(own::accepts)
+                ? own
+                : NodeMatcher.of(named, candidates.getFirst().name().getModule());
     }
 
     /** The steps, where {@code //name} is one step to all descendants: the same nodes, unless a predicate asks for positions. */

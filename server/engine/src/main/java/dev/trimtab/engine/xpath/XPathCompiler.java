@@ -22,6 +22,7 @@ public final class XPathCompiler {
     private final TypedComparisons booleans;
     private final EffectiveModelContext model;
     private final Omissions omissions;
+    private final ModelDescription description;
 
     public XPathCompiler(LoadedModel loaded) {
         this(loaded, new Omissions());
@@ -29,10 +30,16 @@ public final class XPathCompiler {
 
     public XPathCompiler(LoadedModel loaded, Omissions omissions) {
         this.omissions = omissions;
-        ModelDescription description = loaded.description();
+        this.description = loaded.description();
         this.model = loaded.schema();
         this.booleans = new TypedComparisons(description.quirks().contains(Quirk.TYPED_COMPARISONS));
-        this.exprs = new ExprCompiler(new Identities(model), new Extensions(description.xpathExtensions()), booleans);
+        this.exprs = new ExprCompiler(
+                new Identities(model), new Extensions(description.xpathExtensions()), booleans, description.quirks());
+    }
+
+    /** The model whose expressions it compiles. */
+    public ModelDescription description() {
+        return description;
     }
 
     /** Where callers note the expressions that they go on without. */

@@ -158,6 +158,32 @@ class VendorModelsTest {
     }
 
     @Test
+    void absentNodeIsUnequalToEveryValueOnlyWithTheQuirk() {
+        String body = "leaf type { type string; } leaf tagged { type boolean; }"
+                + " leaf ip { type string; must \"../type != 'bridged'\"; }"
+                + " leaf lag { type string; must 'not(../tagged = true() or ../tagged = false())'; }";
+        ServedModel loose = served(body, Quirk.TYPED_COMPARISONS, Quirk.ABSENT_UNEQUAL);
+
+        assertThat(violations(served(body, Quirk.TYPED_COMPARISONS), "{'m:ip': 'a', 'm:lag': 'b'}"))
+                .hasSize(2);
+        assertThat(violations(loose, "{'m:ip': 'a', 'm:lag': 'b'}")).isEmpty();
+        assertThat(violations(loose, "{'m:ip': 'a', 'm:type': 'bridged', 'm:lag': 'b', 'm:tagged': false}"))
+                .hasSize(2);
+    }
+
+    @Test
+    void mustDependsOnFeaturesOnlyWithTheQuirk() {
+        String body = "extension if-feature { argument name; } feature a; feature b;"
+                + " leaf off { type string; must 'false()' { l:if-feature 'not (l:a or b)'; } }"
+                + " leaf on { type string; must 'false()' { l:if-feature 'not a or a and b'; } }";
+
+        assertThat(violations(served(body), "{'m:off': 'x', 'm:on': 'x'}")).hasSize(2);
+        assertThat(violations(served(body, Quirk.CONDITIONAL_MUSTS), "{'m:off': 'x', 'm:on': 'x'}"))
+                .extracting(one -> one.path().toString())
+                .containsExactly("/on");
+    }
+
+    @Test
     void booleanLeafIsComparedByItsValueOnlyWithTheQuirk() {
         String body = "leaf on { type boolean; } leaf off { type boolean; must '. = false() or true() = ../on'; }";
         ServedModel standard = served(body);

@@ -91,7 +91,10 @@ record Document(LoadedModel model, XNode root) {
 
     Expr compile(String expression, XNode context, Reads reads, XPathExtension... extensions) {
         var compiler = new ExprCompiler(
-                new Identities(model.schema()), new Extensions(Set.of(extensions)), new TypedComparisons(false));
+                new Identities(model.schema()),
+                new Extensions(Set.of(extensions)),
+                new TypedComparisons(false),
+                Set.of());
         var place = Place.at(context.schema());
         BoundExpression bound = bind(expression, module());
         var scope = new Scope(bound, module(), Set.of(place), Set.of(place), reads);
