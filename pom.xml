@@ -139,6 +139,7 @@
     <sshd.version>2.20.1</sshd.version>
     <swagger-ui.version>5.34.1</swagger-ui.version>
     <triemap.version>1.3.2</triemap.version>
+    <ietf-models.version>1.0.2</ietf-models.version>
     <yang-models.version>14.0.20</yang-models.version>
     <yangtools.version>14.0.23</yangtools.version>
 
@@ -745,6 +746,30 @@
         <groupId>org.opendaylight.mdsal.binding.model.ietf</groupId>
         <artifactId>rfc6991-ietf-yang-types</artifactId>
         <version>${yang-models.version}</version>
+        <!-- Read for their YANG text (META-INF/yang) only; the generated bindings and their run time stay out. -->
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.opendaylight.ietf.model</groupId>
+        <artifactId>iana-if-type</artifactId>
+        <version>${ietf-models.version}</version>
+        <!-- Read for their YANG text (META-INF/yang) only; the generated bindings and their run time stay out. -->
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.opendaylight.ietf.model</groupId>
+        <artifactId>rfc8343</artifactId>
+        <version>${ietf-models.version}</version>
         <!-- Read for their YANG text (META-INF/yang) only; the generated bindings and their run time stay out. -->
         <exclusions>
           <exclusion>

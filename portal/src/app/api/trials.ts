@@ -12,6 +12,7 @@ export type ConnectionOutcome = AnswerOf<'/api/v1/targets/{target}/connection-te
 /** The connection that a test is about. */
 export interface Tested {
   protocol?: Protocol;
+  family?: 'openconfig' | 'all';
   url?: string;
   credentials?: string;
   proxy?: string;

@@ -15,7 +15,7 @@ import { Attempt } from '../../ui/attempt';
 import { latest } from '../../ui/latest';
 import { ProblemNote } from '../../ui/problem-note';
 import { WarningsNote } from '../../ui/warnings-note';
-import { FIRST_ANSWERS, hasNewLogin, modulesOf, NEW_LOGIN, sourceOf } from './answers';
+import { familyOf, FIRST_ANSWERS, hasNewLogin, modulesOf, NEW_LOGIN, sourceOf } from './answers';
 import { ColumnTable } from './column-table';
 import { ImportResults } from './import-results';
 import { Messages } from './messages';
@@ -104,8 +104,9 @@ export class AddRouters {
   protected readonly keys = linkedSignal({ source: () => [this.endpoints(), this.credentials()], computation: (): KeyResult[] => [] });
   protected readonly hasCertificates = computed(() => this.keys().some(one => one.certificate));
   private readonly profile = computed(() => this.answers().profile);
+  private readonly family = computed(() => familyOf(this.answers()));
   private readonly lastAdvice = linkedSignal({
-    source: () => [this.endpoints(), this.profile()],
+    source: () => [this.endpoints(), this.profile(), this.family()],
     computation: (): DeviceAdvice | undefined => undefined,
   });
   private readonly findsModel = computed(() => this.routers().length > 0 && !this.answers().model && !this.hasModelColumn());

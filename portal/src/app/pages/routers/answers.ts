@@ -83,3 +83,10 @@ function pairs(values: Record<string, string | boolean | undefined>): string {
     .map(pair => pair.join('='))
     .join();
 }
+
+/** The family of modules that the answers ask for, where a vendor has several. Without one, the server takes the usual family. */
+export function familyOf(answers: Answers): 'openconfig' | 'all' | undefined {
+  const modules = modulesOf(answers);
+  if (!modules.length) return undefined;
+  return modules.every(name => name.includes('openconfig')) ? 'openconfig' : 'all';
+}

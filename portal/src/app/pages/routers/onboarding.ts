@@ -9,7 +9,7 @@ import { Trials } from '../../api/trials';
 import { KNOWN_CERTIFICATES, KNOWN_HOSTS } from '../../model/known-hosts';
 import { naturalOrder } from '../../model/natural-order';
 import { entryOf, parsePath, Path } from '../../model/path';
-import { Answers, hasNewLogin, modulesOf } from './answers';
+import { Answers, familyOf, hasNewLogin, modulesOf } from './answers';
 import { inParallel } from './in-parallel';
 
 const VERSION = '1.0.0';
@@ -145,7 +145,11 @@ export class Onboarding {
       this.step.set(`Logging in to ${router.name}…`);
       const target = await this.triedTarget(router, login?.name ?? router.connection['credentials']);
       const operations = login ? [login.operation, target] : [target];
-      const { outcome, message, advice } = await this.trials.connection(router.name, { protocol: 'gnmi' }, operations);
+      const { outcome, message, advice } = await this.trials.connection(
+        router.name,
+        { protocol: 'gnmi', family: familyOf(answers) },
+        operations,
+      );
       // Where a new target needs an approval, the server tests nothing.
       if (outcome === 'not-tried' && needsModel) {
         throw Problem.local('New routers need a review here, and are not contacted before it. Choose their model yourself.');

@@ -14,6 +14,7 @@ paths:
         - {name: credentials, in: query, description: Their name. For kubernetes and git., schema: {type: string}}
         - {name: proxy, in: query, description: The proxy that the address is behind. For http and kubernetes., schema: {type: string, maxLength: 63}}
         - {name: backend, in: query, description: For gnmi and netconf. Without it the target's connection., schema: {type: string}}
+        - {name: family, in: query, description: 'For gnmi, the modules that the advice is about. Without it, the family of a stored model that fits, or else the one that is usual for the vendor.', schema: {type: string, enum: [openconfig, all]}}
         - {$ref: '#/components/parameters/change-set'}
       requestBody: *tried-out
       responses:
@@ -52,6 +53,15 @@ paths:
                       modules: {type: array, items: {$ref: '#/components/schemas/AnnouncedModule'}, description: The modules that this connection can reach.}
                       repositories: {type: array, items: {type: string}, description: The repositories that the server may fetch YANG from.}
                       repository: {type: string, description: Where such devices' YANG is published.}
+                      family:
+                        title: ModuleFamily
+                        type: object
+                        description: The family that the modules belong to, where a vendor shows the same values in several families.
+                        required: [name, cost, others]
+                        properties:
+                          name: {type: string}
+                          cost: {type: string, description: What a model of this family lacks.}
+                          others: {type: array, items: {type: string}, description: The other families that the device announces.}
                       model:
                         title: FittingModel
                         type: object
@@ -84,7 +94,7 @@ paths:
                 repository: {type: string, description: 'In place of zip, a URL that the setting yang-repositories lists.'}
                 ref: {type: string, description: 'A tag or branch. Without it, the release that fits the modules best.'}
                 folder: {type: string, description: Only this folder of the zip or the repository.}
-                profile: {type: string, description: The device's profile. It tells how its vendor's repository is laid out.}
+                profile: {type: string, description: The device's profile. It tells how its vendor's repository is laid out and which quirks its YANG has.}
       responses:
         <<: *tried-out-responses
         '200':
@@ -211,3 +221,4 @@ components:
       properties:
         name: {type: string}
         version: {type: string, description: OpenConfig's version or a revision's date.}
+        features: {type: array, items: {type: string}, description: The enabled features of the module. Absent if the device does not tell.}

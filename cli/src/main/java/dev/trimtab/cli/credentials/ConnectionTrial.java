@@ -24,6 +24,11 @@ public record ConnectionTrial(ApiClient api, String target, ObjectNode connectio
 
     /** Tests the connection together with the operations {@code before}, such as new credentials. */
     public ConnectionOutcomeDto run(List<OperationDto> before) {
+        return run(before, "");
+    }
+
+    /** The same, with advice about a family of modules; empty for the usual one. */
+    public ConnectionOutcomeDto run(List<OperationDto> before, String family) {
         ModelDto any = Call.of(ModelsApi.LIST_MODELS).send(api).models().stream()
                 .filter(model -> !model.name().equals("system"))
                 .findFirst()
@@ -36,6 +41,7 @@ public record ConnectionTrial(ApiClient api, String target, ObjectNode connectio
                 .forEach(body.putArray("operations")::add);
         ConnectionOutcomeDto outcome = Call.of(CredentialsApi.TEST_CONNECTION, target)
                 .query("protocol", "gnmi") // a backend is tested in its own protocol
+                .query("family", family.isEmpty() ? null : family)
                 .rawBody(body)
                 .send(api);
         if (outcome.outcome().equals("not-tried")) {

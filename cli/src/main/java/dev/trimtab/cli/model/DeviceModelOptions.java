@@ -41,12 +41,24 @@ public final class DeviceModelOptions extends Arguments {
             "--implement MODULE",
             "without --model: only this module of the device, with what it needs; 'openconfig-*' matches several");
 
+    private final Supplier<Boolean> openConfig =
+            flag("--openconfig", "without --model: takes the device's OpenConfig modules, and not those of its vendor");
+
     public DeviceModelOptions(Terminal terminal) {
         this.terminal = terminal;
     }
 
     public boolean isGiven() {
-        return namesFiles() || !implemented.get().isEmpty();
+        return namesFiles() || openConfig.get() || !implemented.get().isEmpty();
+    }
+
+    /** The family of modules to ask a gNMI device's advice for; empty for the usual one. */
+    public String family() {
+        if (openConfig.get()
+                || (!modules().isEmpty() && modules().stream().allMatch(name -> name.contains("openconfig")))) {
+            return "openconfig";
+        }
+        return modules().isEmpty() ? "" : "all";
     }
 
     /** Whether an option is given that only gNMI needs. */
@@ -83,7 +95,13 @@ public final class DeviceModelOptions extends Arguments {
         return ModelsAddCommand.fetch(
                 api,
                 new DeviceModelRequestDto(
-                        device.host(), device.port(), credentials, profile, modules(), null, device.proxy()),
+                        device.host(),
+                        device.port(),
+                        credentials,
+                        profile,
+                        modules().isEmpty() && openConfig.get() ? List.of("*openconfig*") : modules(),
+                        null,
+                        device.proxy()),
                 terminal);
     }
 

@@ -20,6 +20,7 @@ import dev.trimtab.contract.credentials.ConnectionOutcomeDto;
 import dev.trimtab.contract.credentials.CredentialsApi;
 import dev.trimtab.contract.credentials.DeviceAdviceDto;
 import dev.trimtab.contract.credentials.FittingModelDto;
+import dev.trimtab.contract.credentials.ModuleFamilyDto;
 import dev.trimtab.contract.models.ModelDto;
 import dev.trimtab.contract.models.ModelsApi;
 import dev.trimtab.contract.targets.TargetSettingsDto;
@@ -163,7 +164,8 @@ final class NewTarget {
     }
 
     private ConnectionOutcomeDto tried(List<OperationDto> login) {
-        ConnectionOutcomeDto outcome = new ConnectionTrial(api, name, connection).run(login);
+        ConnectionOutcomeDto outcome =
+                new ConnectionTrial(api, name, connection).run(login, options.isNetconf() ? "" : options.yang.family());
         if (!outcome.outcome().equals("ok")) {
             throw RefusedException.of(
                     409,
@@ -187,6 +189,11 @@ final class NewTarget {
                 "profile {}, encoding {}",
                 connection.path("profile").asText(),
                 connection.path("encoding").asText()));
+        ModuleFamilyDto family = device.family();
+        if (family != null) {
+            report.accept(Plain.line("modules: {}. {}", family.name(), family.cost())
+                    + (family.others().contains("openconfig") ? " For OpenConfig, give --openconfig." : ""));
+        }
         FittingModelDto fitting = device.model();
         if (fitting == null || options.yang.wantsNew()) {
             return stored(options.yang.build(api, device));

@@ -124,7 +124,8 @@ record ConnectionProbe(
                                 ? null
                                 : advice.of(
                                         device,
-                                        read(system, TargetCatalog.entry(target).child("connection"))));
+                                        read(system, TargetCatalog.entry(target).child("connection")),
+                                        query.text("family", "")));
             }
             default -> throw Json.malformed("protocol is one of http, kubernetes, git, gnmi and netconf");
         };

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.fixtures.demo.Clients;
 import dev.trimtab.fixtures.device.SecuredDevice;
@@ -307,16 +308,99 @@ class FirstImportTest {
         assertThat(run("noc\nsecret\ny\n", pin).err()).contains("would lose ca.crt.", "nothing was stored");
     }
 
-    @Test
-    void connectionWithTheOriginOfOpenConfigGetsNoNativeModules() {
-        announce(Encoding.JSON_IETF, "srl_nokia-system 1", "openconfig-box 3.0.0");
-        assertThat(succeeds(logsIn("r1 --yang " + yang + " --set target-name=r1")))
-                .contains("profile sr-linux")
-                .doesNotContain("srl_nokia");
+    /** A folder with the shapes of SR Linux: a second family, tools, features and its own reading of XPath. */
+    private static void writeNokiaModules(Path own) throws IOException {
+        Map<String, String> bodies = Map.of(
+                "srl_nokia-features",
+                "feature bridged; feature small;",
+                "srl_nokia-tools-ports",
+                "container ports { leaf clear { type empty; } }",
+                "srl_nokia-ports",
+                """
+                import srl_nokia-features { prefix f; }
+                container ports { list port { key name; leaf name { type string; } leaf mtu { type uint16; }
+                  leaf type { if-feature f:bridged; type string; } leaf ntp { if-feature "not f:small"; type string; } } }""",
+                "srl_nokia-ip",
+                """
+                import srl_nokia-ports { prefix p; }
+                augment /p:ports/p:port { leaf ip { type string; must "../type != 'bridged'"; } }""");
+        for (var module : bodies.entrySet()) {
+            Files.writeString(
+                    own.resolve(module.getKey() + ".yang"),
+                    "module %1$s { yang-version 1.1; namespace urn:%1$s; prefix n; %2$s }"
+                            .formatted(module.getKey(), module.getValue()));
+        }
+        Files.writeString(own.resolve("openconfig-box.yang"), box("2.0.0"));
+        Files.writeString(own.resolve("box-types.yang"), TYPES);
+    }
 
-        announce(Encoding.JSON_IETF, "srl_nokia-system 1", "other 1");
-        assertThat(logsIn("r2 --yang " + yang + " --set target-name=r2").text())
-                .contains("lack modules of the device: srl_nokia-system");
+    private void announceNokiaModules() {
+        announce(
+                Encoding.JSON_IETF,
+                Stream.of("features", "tools-ports", "ports", "ip")
+                        .map(name -> "urn:srl_nokia:srl_nokia-" + name + " ")
+                        .collect(Collectors.joining(",", "", ",openconfig-box 2.0.0"))
+                        .split(",", -1));
+    }
+
+    private static int status(String path, String value) {
+        return clients.rest("PUT", "/api/v1/targets/native/data?path=/ports/port%5Bname=e1%5D" + path, value, "")
+                .status();
+    }
+
+    @Test
+    void vendorsModelHasOneFamilyWithTheFeaturesOfTheDeviceAndTheQuirksOfItsYang(@TempDir Path own) throws IOException {
+        writeNokiaModules(own);
+        announceNokiaModules();
+        device.listFeatures("{\"srl_nokia-system:features\":[\"bridged\",\"newer\"]}");
+        JsonNode advice = clients.rest("POST", "/api/v1/targets/r1/connection-test?protocol=gnmi", trial(), "")
+                .body()
+                .path("advice");
+        assertThat(advice.at("/connection/origin").textValue()).as("%s", advice).isEmpty();
+        assertThat(advice.path("modules").findValuesAsText("name"))
+                .containsExactly("srl_nokia-features", "srl_nokia-ip", "srl_nokia-ports");
+
+        var build = JsonNodeFactory.instance
+                .objectNode()
+                .put("profile", "sr-linux")
+                .put("zip", FirstExercisesTest.zip(own));
+        JsonNode built = clients.rest(
+                        "POST",
+                        "/api/v1/gnmi/model",
+                        build.set("modules", advice.path("modules")).toString(),
+                        "")
+                .body();
+        clients.rest("PUT", "/api/v1/models/native/1.0.0", built.path("model").toString(), "");
+        clients.rest("POST", "/api/v1/targets", "{\"name\":\"native\",\"model\":\"native\",\"version\":\"1.0.0\"}", "");
+
+        assertThat(built.path("warnings")).isEmpty();
+        assertThat(status("", "{\"name\":\"e1\",\"ntp\":\"on\",\"srl_nokia-ip:ip\":\"192.0.2.1\"}"))
+                .isLessThan(300);
+        assertThat(status("/type", "\"routed\"")).isLessThan(300);
+        assertThat(status("/type", "\"bridged\"")).isEqualTo(422);
+    }
+
+    /** The operations that would add a target at the device. */
+    private String trial() {
+        succeeds(run(
+                "noc\nsecret\n",
+                "credentials set noc --ask username --ask password --tls-host 127.0.0.1:" + device.port()
+                        + " --fingerprint " + device.fingerprint()));
+        return """
+                {"operations":[{"operation":"create","target":"system","path":"/system/targets/target[name=r1]",
+                 "value":{"model":"aether","version":"2.1.0","connection":{"address":"127.0.0.1","port":%d,"credentials":"noc"}}}]}""".formatted(device.port());
+    }
+
+    @Test
+    void oneOptionTakesOpenConfigAndTheNextDeviceFollows(@TempDir Path own) throws IOException {
+        writeNokiaModules(own);
+        announceNokiaModules();
+
+        assertThat(succeeds(logsIn("r1 --openconfig --yang " + own + " --set target-name=r1")))
+                .contains("profile sr-linux", "modules: openconfig. OpenConfig describes only a part")
+                .doesNotContain("srl_nokia");
+        assertThat(succeeds(run("", "targets r1"))).doesNotContain("does not have it");
+        assertThat(succeeds(logsIn("r2 --set target-name=r2"))).contains("modules: openconfig", "model r1/1.0.0 fits");
     }
 
     @Test

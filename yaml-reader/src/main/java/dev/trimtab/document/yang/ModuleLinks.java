@@ -30,6 +30,7 @@ public final class ModuleLinks {
     private final Set<String> neededRevisions = new HashSet<>();
     private final Set<String> includes = new LinkedHashSet<>();
     private final Set<String> deviated = new HashSet<>();
+    private final Set<String> features = new LinkedHashSet<>();
     private final Map<String, String> modulesByPrefix = new HashMap<>();
     private final Map<Name, Uses> definitions = new HashMap<>();
     private final Uses ofNodes = new Uses();
@@ -96,6 +97,7 @@ public final class ModuleLinks {
                 includes.add(argument);
             }
             case "belongs-to" -> module = argument;
+            case "feature" -> features.add(argument);
             case "revision" -> revision = argument.compareTo(revision) > 0 ? argument : revision;
             default -> version = keyword.endsWith(":openconfig-version") ? argument : version;
         }
@@ -133,6 +135,11 @@ public final class ModuleLinks {
     /** The imports and includes that name a revision, each as {@code NAME@REVISION}. */
     public Set<String> neededRevisions() {
         return neededRevisions;
+    }
+
+    /** The names of the features that it defines. */
+    public Set<String> features() {
+        return features;
     }
 
     public boolean isSubmodule() {

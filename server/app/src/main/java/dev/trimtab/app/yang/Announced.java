@@ -1,26 +1,51 @@
 package dev.trimtab.app.yang;
 
+import com.google.common.collect.Maps;
 import dev.trimtab.contract.credentials.AnnouncedModuleDto;
+import dev.trimtab.core.vendor.Vendor;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The modules in a device's Capabilities.
  *
  * @param versions by module: OpenConfig's version, a revision's date, or empty
+ * @param features by module, where the device has told them
  */
-record Announced(SortedMap<String, String> versions) {
+record Announced(SortedMap<String, String> versions, Map<String, List<String>> features) {
     private static final int NAMED_MAX = 50;
 
-    /** SR Linux puts a module's namespace before its name. */
+    /** Some devices put a module's namespace before its name. */
     static Announced of(Collection<AnnouncedModuleDto> modules) {
         SortedMap<String, String> versions = new TreeMap<>();
-        modules.forEach(one -> versions.put(one.name().substring(one.name().lastIndexOf(':') + 1), one.versionOr("")));
-        return new Announced(versions);
+        Map<String, List<String>> features = new HashMap<>();
+        for (AnnouncedModuleDto one : modules) {
+            String name = one.name().substring(one.name().lastIndexOf(':') + 1);
+            versions.put(name, one.versionOr(""));
+            Optional.ofNullable(one.features()).ifPresent(enabled -> features.put(name, enabled));
+        }
+        return new Announced(versions, features);
+    }
+
+    /** The modules that belong in a model of one family; all families if that is null. */
+    Announced narrowed(Vendor vendor, Vendor.@Nullable Family family) {
+        SortedMap<String, String> taken = new TreeMap<>(Maps.filterKeys(versions, name -> vendor.takes(name, family)));
+        vendor.unannounced().forEach(name -> taken.putIfAbsent(name, ""));
+        return new Announced(taken, features);
+    }
+
+    List<AnnouncedModuleDto> dtos() {
+        return versions.entrySet().stream()
+                .map(one -> new AnnouncedModuleDto(one.getKey(), one.getValue(), features.get(one.getKey())))
+                .toList();
     }
 
     Set<String> names() {

@@ -5,8 +5,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.contract.credentials.AnnouncedModuleDto;
 import dev.trimtab.contract.credentials.DeviceAdviceDto;
+import dev.trimtab.contract.credentials.ModuleFamilyDto;
 import dev.trimtab.core.target.DeviceProfile;
 import dev.trimtab.core.target.Models;
+import dev.trimtab.core.vendor.Vendor;
+import dev.trimtab.core.vendor.Vendor.Family;
+import dev.trimtab.core.vendor.Vendors;
 import dev.trimtab.southbound.gnmi.GnmiProbe;
 import java.util.List;
 import java.util.Locale;
@@ -15,33 +19,57 @@ import java.util.stream.Stream;
 
 /** Derives the settings of a connection, a model and a repository from a device's Capabilities. It contacts nobody. */
 public record DeviceAdvice(Models models, YangRepositories repositories) {
-    private static final String OPENCONFIG = "openconfig";
+    /** The name of a family, and the origin that reaches it. */
+    public static final String OPENCONFIG = "openconfig";
 
-    /** Advises on a device. The {@code given} settings of its connection are as they were written, without defaults. */
-    public DeviceAdviceDto of(GnmiProbe.Capabilities device, JsonNode given) {
-        Announced announced = Announced.of(device.modules().stream()
-                .map(one -> new AnnouncedModuleDto(one.name(), one.version()))
+    /** Asks for the modules of all families, of which the caller will name some. */
+    public static final String ALL = "all";
+
+    /**
+     * Advises on a device.
+     *
+     * @param given the settings of its connection as they were written, without defaults
+     * @param wanted {@link #OPENCONFIG}, {@link #ALL}, or empty for the family of a stored model that fits, or else the vendor's usual one
+     */
+    public DeviceAdviceDto of(GnmiProbe.Capabilities device, JsonNode given, String wanted) {
+        Announced all = Announced.of(device.modules().stream()
+                .map(one -> new AnnouncedModuleDto(one.name(), one.version(), one.features()))
                 .toList());
-        Optional<Publisher> publisher = Publisher.of(announced.names());
-        String suggested = publisher.map(Publisher::profile).orElse("standard");
-        DeviceProfile profile = DeviceProfile.named(given.path("profile").asText(suggested))
+        Optional<Vendor> known = Vendors.of(all.names());
+        Vendor vendor = known.orElse(Vendors.STANDARD);
+        List<Family> families = vendor.familiesOf(all.names());
+        boolean wantsOpenConfig =
+                wanted.equals(OPENCONFIG) || given.path("origin").asText().equals(OPENCONFIG);
+        Family family = families.stream()
+                .filter(one -> wantsOpenConfig
+                        ? one.name().equals(OPENCONFIG)
+                        : wanted.isEmpty()
+                                && !given.has("origin")
+                                && ModelFit.best(models, all.narrowed(vendor, one))
+                                        .isPresent())
+                .findFirst()
+                .or(() -> families.stream().findFirst())
+                .orElse(null);
+        Announced announced = all.narrowed(vendor, wanted.equals(ALL) ? null : family);
+        DeviceProfile profile = DeviceProfile.named(given.path("profile").asText(vendor.profile()))
                 .with(name -> Optional.ofNullable(given.get(name)).map(JsonNode::asText));
-        ObjectNode connection = Json.object().put("profile", suggested);
+        ObjectNode connection = Json.object().put("profile", vendor.profile());
         encoding(profile, device.encodings()).ifPresent(encoding -> connection.put("encoding", encoding));
-        // A connection has one origin, and that of OpenConfig has no native modules.
-        if (profile.origin().equals(OPENCONFIG)) {
-            if (announced.names().stream().anyMatch(name -> name.startsWith(OPENCONFIG))) {
-                announced.names().removeIf(name -> !name.contains(OPENCONFIG));
-            } else {
-                connection.put("origin", "");
-            }
-        }
-        List<AnnouncedModuleDto> modules = announced.versions().entrySet().stream()
-                .map(one -> new AnnouncedModuleDto(one.getKey(), one.getValue()))
-                .toList();
-        return new DeviceAdviceDto(connection, modules, repositories.urls())
+        Optional.ofNullable(family).ifPresent(one -> one.settings().forEach(connection::put));
+        return new DeviceAdviceDto(connection, announced.dtos(), repositories.urls())
+                .withFamily(family == null || wanted.equals(ALL) ? null : dto(family, families))
                 .withModel(ModelFit.best(models, announced).orElse(null))
-                .withRepository(publisher.map(this::repository).orElse(null));
+                .withRepository(known.map(this::repository).orElse(null));
+    }
+
+    private static ModuleFamilyDto dto(Family family, List<Family> all) {
+        return new ModuleFamilyDto(
+                family.name(),
+                family.cost(),
+                all.stream()
+                        .filter(one -> !one.equals(family))
+                        .map(Family::name)
+                        .toList());
     }
 
     /** The profile's own, unless the device lists only others. Returns empty if the server speaks none of them. */
@@ -53,7 +81,10 @@ public record DeviceAdvice(Models models, YangRepositories repositories) {
                 .map(name -> name.toLowerCase(Locale.ROOT).replace('_', '-'));
     }
 
-    private String repository(Publisher publisher) {
-        return repositories.urls().stream().filter(publisher::isAt).findFirst().orElse(publisher.url());
+    private String repository(Vendor vendor) {
+        return repositories.urls().stream()
+                .filter(url -> YangRepositories.isOf(vendor, url))
+                .findFirst()
+                .orElse(vendor.url());
     }
 }

@@ -1,13 +1,15 @@
 package dev.trimtab.app.yang;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Strings;
+import com.google.common.io.Resources;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.contract.credentials.BuiltModelDto;
 import dev.trimtab.core.target.catalog.ModelBounds;
+import dev.trimtab.core.vendor.Vendor;
 import dev.trimtab.document.yang.ModuleChoice;
 import dev.trimtab.document.yang.ModuleLinks;
-import dev.trimtab.model.Quirk;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -15,6 +17,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -24,8 +27,13 @@ final class ModelAssembly {
     private static final long READ_CHARACTERS_MAX = 1L << 30;
     private static final String FEWER = "; name the modules to implement";
 
+    /** The standard modules that devices use and that their vendors' folders often lack. */
+    private static final List<String> SUPPLIED =
+            List.of("iana-if-type@2023-01-26.yang", "ietf-interfaces@2018-02-20.yang");
+
     private final Map<String, List<YangFile>> files;
     private final Announced device;
+    private final Vendor vendor;
     private final ModelBounds bounds;
     private final ModuleChoice choice = new ModuleChoice(this::read);
     /** The copies of each module that was read, the one to use first. */
@@ -39,8 +47,18 @@ final class ModelAssembly {
 
     private record Copy(YangFile file, ModuleLinks links) {}
 
-    ModelAssembly(List<YangFile> files, Announced device, ModelBounds bounds) {
-        this.files = files.stream().collect(Collectors.groupingBy(file -> YangFile.module(file.path())));
+    ModelAssembly(List<YangFile> files, Announced device, Vendor vendor, ModelBounds bounds) {
+        this.files = files.stream()
+                .collect(
+                        Collectors.groupingBy(file -> YangFile.module(file.path()), HashMap::new, Collectors.toList()));
+        for (String file : SUPPLIED) {
+            this.files.putIfAbsent(
+                    YangFile.module(file),
+                    List.of(new YangFile(
+                            file,
+                            () -> Resources.getResource("META-INF/yang/" + file).openStream())));
+        }
+        this.vendor = vendor;
         this.device = device;
         this.bounds = bounds;
     }
@@ -142,8 +160,27 @@ final class ModelAssembly {
             }
         }
         warnings.addAll(Announced.warning("the files have other revisions", differing));
-        model.putArray("quirk").add(Quirk.LENIENT.text());
+        vendor.complete(model, choice.implemented());
+        Optional.ofNullable(vendor.features()).ifPresent(features -> addFeatures(features, model));
         return model;
+    }
+
+    /** With all features on, a model would lack the nodes that depend on the absence of one. */
+    private void addFeatures(Vendor.Features features, ObjectNode model) {
+        for (Copy copy : copiesOf(features.module()).stream().limit(1).toList()) {
+            List<String> told = device.features().get(features.module());
+            if (told == null) {
+                warnings.add("the device does not show " + features.path() + ", so the model has all features but "
+                        + String.join(", ", features.rare()));
+            }
+            ArrayNode enabled = model.withArrayProperty("features")
+                    .addObject()
+                    .put("module", features.module())
+                    .putArray("enabled");
+            copy.links().features().stream()
+                    .filter(name -> told == null ? !features.rare().contains(name) : told.contains(name))
+                    .forEach(enabled::add);
+        }
     }
 
     private List<Copy> copiesOf(String name) {

@@ -9,6 +9,8 @@ import dev.trimtab.contract.credentials.ModelBuildDto;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.target.catalog.ModelBounds;
+import dev.trimtab.core.vendor.Vendor;
+import dev.trimtab.core.vendor.Vendors;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
@@ -97,7 +99,8 @@ public final class ModelBuilds {
                 throw new IOException(
                         "the zip has no " + YangFile.ENDING + " file" + (folder.isEmpty() ? "" : " in " + folder));
             }
-            return new ModelAssembly(files, device, bounds).build(body.implementOrEmpty());
+            return new ModelAssembly(files, device, Vendors.named(body.profileOr("")), bounds)
+                    .build(body.implementOrEmpty());
         } catch (ZipException e) {
             throw new IOException("the file is no zip, or is damaged: " + e.getMessage(), e);
         } finally {
@@ -130,18 +133,15 @@ public final class ModelBuilds {
                                 : " in " + body.folderOr("the folders of its releases; name a folder")));
             }
             Release release = Release.best(releases, device, repository);
-            return new ModelAssembly(release.download(repository), device, bounds)
+            return new ModelAssembly(release.download(repository), device, Vendors.named(body.profileOr("")), bounds)
                     .build(body.implementOrEmpty())
                     .withRelease(release.describe());
         }
     }
 
     private static String releaseFolders(String url, String profile) {
-        return Publisher.ALL.stream()
-                .filter(one -> one.isAt(url) && one.profile().equals(profile))
-                .map(Publisher::releases)
-                .findFirst()
-                .orElse("");
+        Vendor vendor = Vendors.named(profile);
+        return YangRepositories.isOf(vendor, url) ? vendor.releases() : "";
     }
 
     private static String folder(ModelBuildDto body) {

@@ -1,6 +1,8 @@
 package dev.trimtab.app.yang;
 
 import dev.trimtab.connections.Tls;
+import dev.trimtab.core.vendor.Vendor;
+import dev.trimtab.core.vendor.Vendors;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -26,9 +28,8 @@ public record YangRepositories(List<String> urls, Tls tls, long bytesMax) {
                 ? List.of()
                 : Stream.of(setting.split(",", -1))
                         .map(String::strip)
-                        .flatMap(one -> one.equals(KNOWN)
-                                ? Publisher.ALL.stream().map(Publisher::url)
-                                : Stream.of(checked(one)))
+                        .flatMap(one ->
+                                one.equals(KNOWN) ? Vendors.ALL.stream().map(Vendor::url) : Stream.of(checked(one)))
                         .distinct()
                         .toList();
     }
@@ -45,6 +46,11 @@ public record YangRepositories(List<String> urls, Tls tls, long bytesMax) {
     /** Returns the URL as the setting has it. */
     Optional<String> listed(String url) {
         return urls.stream().filter(one -> plain(one).equals(plain(url))).findFirst();
+    }
+
+    /** Whether a URL is that of a vendor's repository. A mirror has the project's owner and name at its end. */
+    static boolean isOf(Vendor vendor, String url) {
+        return plain(url).endsWith("/" + vendor.repository());
     }
 
     static String plain(String url) {

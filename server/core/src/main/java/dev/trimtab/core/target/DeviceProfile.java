@@ -1,11 +1,13 @@
 package dev.trimtab.core.target;
 
+import dev.trimtab.core.vendor.Vendor;
+import dev.trimtab.core.vendor.Vendors;
 import dev.trimtab.model.Path;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,63 +87,15 @@ public record DeviceProfile(
 
     /** The profile with a name of the system model's leaf {@code profile}. */
     public static DeviceProfile named(String name) {
-        return switch (name) {
-            case "ios-xe" -> vendor(Map.of("origin", "rfc7951", "module-names", "rfc7951", "save", "by-device"));
-            case "ios-xr" ->
-                vendor(
-                        Map.of("module-names", "first", "save", "by-device"),
-                        Habit.REFUSES_WITH_INTERNAL,
-                        Habit.ANSWERS_EMPTY);
-            case "sr-linux" -> vendor(Map.of("origin", "openconfig", "save", "by-server"), Habit.SAVES_WITH_TOOLS);
-            case "eos" -> vendor(Map.of("save", "by-server"));
-            case "junos" ->
-                vendor(
-                        Map.of(
-                                "origin",
-                                "openconfig",
-                                "subscribe-encoding",
-                                "proto",
-                                "master-arbitration",
-                                "false",
-                                "save",
-                                "by-device"),
-                        Habit.DEACTIVATES);
-            case "sonic" ->
-                vendor(
-                        Map.of(
-                                "module-names",
-                                "rfc7951",
-                                "target-name",
-                                "OC-YANG",
-                                "get-type",
-                                "all",
-                                "wrap-values",
-                                "true",
-                                "message-bytes-max",
-                                "4194304",
-                                "master-arbitration",
-                                "false",
-                                "save",
-                                "never"),
-                        Habit.CLOSES_IDLE_CONNECTIONS);
-            case "holo" ->
-                vendor(
-                        Map.of(
-                                "module-names", "rfc7951",
-                                "wrap-values", "true",
-                                "master-arbitration", "false",
-                                "save", "never"),
-                        Habit.SETS_LEAVES,
-                        Habit.EVALUATES_BY_NAME,
-                        Habit.FAILS_EMPTY_GETS,
-                        Habit.REFUSES_WITH_EXHAUSTED,
-                        Habit.LACKS_SUBSCRIBE);
-            default -> STANDARD; // the others are for NETCONF
-        };
-    }
-
-    private static DeviceProfile vendor(Map<String, String> settings, Habit... habits) {
-        return plain("", Set.of(habits)).with(name -> Optional.ofNullable(settings.get(name)));
+        Vendor vendor = Vendors.named(name);
+        if (vendor.equals(Vendors.STANDARD)) {
+            return STANDARD;
+        }
+        Set<Habit> habits = vendor.habits().stream()
+                .map(habit -> Habit.valueOf(constant(habit)))
+                .collect(Collectors.toUnmodifiableSet());
+        return plain("", habits)
+                .with(leaf -> Optional.ofNullable(vendor.settings().get(leaf)));
     }
 
     private static DeviceProfile plain(@Nullable String targetName, Set<Habit> habits) {

@@ -353,7 +353,12 @@ public interface Backend extends AutoCloseable {
     }
 
     /** A YANG module that a backend has; the version is what it says, or a revision, or empty. */
-    record Module(String name, String version) {}
+    record Module(String name, String version) {
+        /** Some devices put a module's namespace before its name. */
+        public Module {
+            name = name.substring(name.lastIndexOf(':') + 1);
+        }
+    }
 
     /**
      * The modules that the backend says it has. Costs nothing once it has answered in this session.

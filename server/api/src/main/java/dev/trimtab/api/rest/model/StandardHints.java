@@ -6,15 +6,17 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.Multimap;
 import dev.trimtab.api.rest.http.Json;
+import dev.trimtab.core.vendor.Vendors;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
- * The health and the figures that every model with the modules of OpenConfig or the IETF has, unless its own hints name others.
+ * The health and the figures that every model with the modules of OpenConfig, the IETF or a known vendor has, unless its own hints name others.
  *
  * <p>A verified change reads more members of {@code standard-hints.json}. {@code count} names a leaf with the number of an entry's
  * prefixes, or the state of an inner list without keys. {@code transitions} names counters, each with the most that one fall adds to
@@ -23,7 +25,10 @@ import java.util.Map;
  * another one has the path of its container.
  */
 public final class StandardHints {
-    private static final JsonNode STANDARD = Hints.file("standard-hints.json");
+    private static final List<JsonNode> STANDARD = Stream.concat(
+                    Hints.file("standard-hints.json").valueStream(),
+                    Vendors.ALL.stream().flatMap(vendor -> vendor.hints().stream()))
+            .toList();
 
     private StandardHints() {}
 

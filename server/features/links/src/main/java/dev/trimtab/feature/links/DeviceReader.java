@@ -11,6 +11,7 @@ import dev.trimtab.api.rest.overview.ListHealth;
 import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.port.alarm.Finding;
 import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.core.vendor.Vendors;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.Match;
@@ -117,6 +118,7 @@ final class DeviceReader {
         if (layouts.isEmpty()) {
             // A device's deviations may leave out any of the standard's leaves.
             STANDARD.properties().forEach(one -> add(model, one.getKey(), one.getValue(), _ -> {}));
+            Vendors.ALL.forEach(vendor -> vendor.lldp().forEach((list, hint) -> add(model, list, hint, _ -> {})));
         }
     }
 

@@ -4,14 +4,19 @@ import dev.trimtab.connections.CertificatePins;
 import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.connections.proxy.Proxies;
 import dev.trimtab.core.target.ConnectionSettings;
+import dev.trimtab.core.vendor.Vendor;
+import dev.trimtab.core.vendor.Vendors;
 import dev.trimtab.proto.gnmi.CapabilityRequest;
 import dev.trimtab.proto.gnmi.gNMIGrpc;
+import dev.trimtab.southbound.backend.Backend;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -40,8 +45,13 @@ public final class GnmiProbe {
     /** The encodings have gNMI's names, such as {@code JSON_IETF}. */
     public record Capabilities(List<AnnouncedModule> modules, List<String> encodings) {}
 
-    /** A module as the backend names it. */
-    public record AnnouncedModule(String name, String version) {}
+    /**
+     * A module as the backend names it.
+     *
+     * @param features the enabled ones; null if the backend does not tell
+     */
+    public record AnnouncedModule(
+            String name, String version, @Nullable List<String> features) {}
 
     /** A certificate, and the pin that would trust it. */
     public record Shown(X509Certificate certificate, CertificatePins.Pin pin) {}
@@ -80,9 +90,11 @@ public final class GnmiProbe {
                     .withDeadlineAfter(TIMEOUT)
                     .capabilities(CapabilityRequest.getDefaultInstance());
             var capabilities = new Capabilities(
-                    answer.getSupportedModelsList().stream()
-                            .map(one -> new AnnouncedModule(one.getName(), one.getVersion()))
-                            .toList(),
+                    withFeatures(
+                            answer.getSupportedModelsList().stream()
+                                    .map(one -> new Backend.Module(one.getName(), one.getVersion()))
+                                    .toList(),
+                            channel),
                     answer.getSupportedEncodingsList().stream().map(Enum::name).toList());
             return new Result(place + " answers in gNMI", capabilities, null);
         } catch (StatusRuntimeException e) {
@@ -97,5 +109,26 @@ public final class GnmiProbe {
         } finally {
             channel.shutdownNow();
         }
+    }
+
+    /** Capabilities have no features, but the devices of some vendors list them in their state. */
+    private static List<AnnouncedModule> withFeatures(List<Backend.Module> modules, ManagedChannel channel) {
+        Optional<Vendor.Features> place =
+                Vendors.of(modules.stream().map(Backend.Module::name).toList()).map(Vendor::features);
+        List<String> enabled = place.flatMap(one -> DeviceFeatures.read(channel, one.path(), TIMEOUT))
+                .orElse(null);
+        List<AnnouncedModule> all = new ArrayList<>();
+        modules.forEach(one -> all.add(new AnnouncedModule(one.name(), one.version(), null)));
+        if (enabled != null) {
+            String name = place.orElseThrow().module();
+            String version = modules.stream()
+                    .filter(one -> one.name().equals(name))
+                    .map(Backend.Module::version)
+                    .findFirst()
+                    .orElse("");
+            all.removeIf(one -> one.name().equals(name));
+            all.add(new AnnouncedModule(name, version, enabled));
+        }
+        return all;
     }
 }

@@ -3,9 +3,10 @@ package dev.trimtab.southbound.netconf.library;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.core.target.catalog.ModelBounds;
+import dev.trimtab.core.vendor.Vendor;
+import dev.trimtab.core.vendor.Vendors;
 import dev.trimtab.document.yang.ModuleChoice;
 import dev.trimtab.document.yang.ModuleLinks;
-import dev.trimtab.model.Quirk;
 import dev.trimtab.southbound.netconf.session.NetconfSession;
 import dev.trimtab.southbound.netconf.session.RpcException;
 import dev.trimtab.southbound.netconf.xml.XmlElement;
@@ -76,7 +77,8 @@ public final class ModelDownload {
         if (offered.isEmpty()) {
             throw new IOException("it names no YANG modules");
         }
-        implement(wanted.isEmpty() ? offered.keySet() : meant(wanted, skipsMissing));
+        Vendor vendor = Vendors.of(offered.keySet()).orElse(Vendors.STANDARD);
+        implement(wanted.isEmpty() ? usual(vendor) : meant(wanted, skipsMissing));
         if (!wanted.isEmpty()) {
             choice.implementIdentities(ModuleChoice.matching("iana-*", offered.keySet()));
             implement(identityModules());
@@ -85,9 +87,30 @@ public final class ModelDownload {
             throw new IOException(warnings.isEmpty() ? "it gives none of these modules" : warnings.getFirst());
         }
         ObjectNode answer = JsonNodeFactory.instance.objectNode();
-        write(answer.putObject("model"));
+        ObjectNode model = answer.putObject("model");
+        write(model);
+        vendor.complete(
+                model,
+                sources.values().stream()
+                        .filter(this::isImplemented)
+                        .map(source -> source.module().name())
+                        .toList());
         warnings.forEach(answer.putArray("warnings")::add);
         return answer;
+    }
+
+    /** All modules, or those of one family where the device shows the same values in several. */
+    private List<String> usual(Vendor vendor) {
+        List<Vendor.Family> families = vendor.familiesOf(offered.keySet());
+        Vendor.Family family = families.isEmpty() ? null : families.getFirst();
+        if (family != null && families.size() > 1) {
+            warnings.add("the model takes only the device's " + family.name()
+                    + " modules, so that no value is stored twice. " + family.cost()
+                    + " To take others, name the modules to implement");
+        }
+        return offered.keySet().stream()
+                .filter(name -> vendor.takes(name, family))
+                .toList();
     }
 
     private List<String> meant(Set<String> wanted, boolean skipsMissing) throws IOException {
@@ -196,7 +219,6 @@ public final class ModelDownload {
                 .addObject()
                 .put("module", name)
                 .putArray("enabled")::add));
-        model.putArray("quirk").add(Quirk.LENIENT.text());
     }
 
     /** Each revision that the device lists, or else the one that it gives. */
