@@ -99,7 +99,7 @@ public record BlindSpot(String target, String part, Cause cause) {
                 .flatMap(check -> names(Path.parse(check.source())).filter(INTERIOR_PROTOCOLS::containsKey))
                 .filter(protocol -> edits.stream()
                         .anyMatch(edit -> names(edit.path()).anyMatch(protocol::equals) || touchesNetwork(edit)))
-                .map(INTERIOR_PROTOCOLS::get)
+                .map(protocol -> INTERIOR_PROTOCOLS.getOrDefault(protocol, protocol))
                 .distinct();
     }
 

@@ -24,6 +24,9 @@ final class Unwatchable {
     /** Returns the subjects of the standard hints. The device is asked only for those that the stored configuration lacks. Blocks. */
     static List<String> at(TargetSnapshot stored, Collection<Check> checks, Backends backends) {
         Multimap<String, Path> open = StandardHints.subjects(stored.model());
+        if (open.isEmpty()) {
+            return List.of();
+        }
         Map<String, JsonNode> standard = StandardHints.of(stored.model());
         for (Check check : checks) {
             JsonNode hint = standard.get(check.source());

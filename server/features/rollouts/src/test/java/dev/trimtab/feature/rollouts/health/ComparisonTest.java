@@ -11,6 +11,8 @@ import dev.trimtab.feature.rollouts.health.Snapshot.Kind;
 import dev.trimtab.feature.rollouts.health.Verification.Difference;
 import dev.trimtab.feature.rollouts.health.Verification.Verdict;
 import dev.trimtab.model.Path;
+import dev.trimtab.workflow.StateFormat;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -110,5 +112,20 @@ class ComparisonTest {
 
         assertThat(verdicts(before, of(Kind.ENTRIES, Map.of("/a[k=1]", new Item("off", Tone.UNUSED)), Map.of())))
                 .containsExactly(Verdict.LOST);
+    }
+
+    @Test
+    void causesThatAnEarlierReleaseHasStoredAsTextsAreOpened() throws IOException {
+        Verification stored = StateFormat.mapper().readValue("""
+            {"outcome": "PASSED", "totals": [], "differences": [],
+             "gaps": [{"target": "t", "text": "its state, because the device limits our calls"}, {"target": "t", "text": "a login"}],
+             "blindSpots": [{"target": "t", "part": ""}, {"target": "t", "part": "change"}, {"target": "t", "part": "/qos"}]}""", Verification.class);
+
+        assertThat(stored.gaps())
+                .extracting(Snapshot.Gap::cause)
+                .containsExactly(Snapshot.Gap.Cause.THROTTLED, Snapshot.Gap.Cause.OTHER);
+        assertThat(stored.blindSpots())
+                .extracting(BlindSpot::cause)
+                .containsExactly(BlindSpot.Cause.RIGHT_TO_WRITE, BlindSpot.Cause.UNREAD_CHANGE, BlindSpot.Cause.PART);
     }
 }

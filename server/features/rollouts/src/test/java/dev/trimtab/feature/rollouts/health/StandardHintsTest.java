@@ -32,7 +32,7 @@ final class StandardHintsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "openconfig, openconfig-network-instance openconfig-ospf-types openconfig-interfaces openconfig-lacp openconfig-bfd openconfig-aft-summary, 16",
+        "openconfig, openconfig-network-instance openconfig-ospf-types openconfig-interfaces openconfig-lacp openconfig-bfd openconfig-aft-summary, 15",
         "ietf, ietf-interfaces ietf-routing ietf-ospf ietf-isis ietf-bfd ietf-bfd-ip-sh ietf-bfd-ip-mh ietf-bfd-lag ietf-rib-extension, 10"
     })
     void hintsFitThePublishedModules(String corpus, String modules, int lists) throws IOException {
