@@ -95,8 +95,8 @@ options:
   allow_effects:
     description:
       - The kinds of destructive effects that the change may have. Any other kind fails the task before it commits.
-      - The kinds are V(uninstall), V(delete), V(replace), V(interrupt), V(overwrite), V(replace-keys), V(resume)
-        and V(take-over).
+      - The kinds are V(uninstall), V(delete), V(replace), V(interrupt), V(overwrite), V(replace-keys), V(resume),
+        V(take-over) and V(no-undo).
     type: list
     elements: str
     default: []

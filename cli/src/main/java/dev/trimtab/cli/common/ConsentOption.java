@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 public final class ConsentOption extends Arguments {
     static final String NAME = "allow-effects";
     private static final List<String> KINDS =
-            List.of("uninstall", "delete", "replace", "interrupt", "overwrite", "replace-keys", "resume", "take-over");
+            List.of("uninstall", "delete", "replace", "interrupt", "overwrite", "replace-keys", "resume", "take-over", "no-undo");
 
     private final Supplier<List<String>> given = wordsOption(
             "--" + NAME + " KINDS",

@@ -1,5 +1,9 @@
 package dev.trimtab.southbound;
 
+import dev.trimtab.core.command.DestructiveEffect.Kind;
+import dev.trimtab.core.command.ConsentRequiredException;
+import dev.trimtab.core.command.Consent;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static dev.trimtab.southbound.ConfiguredRouter.PORT;
 import static dev.trimtab.southbound.ConfiguredRouter.json;
 import static dev.trimtab.southbound.ConfiguredRouter.update;
@@ -23,7 +27,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ReadBeforeWriteTest {
     private static final Duration LONG = Duration.ofSeconds(60);
     private static final String TEXT = PORT + "/text";
-    private static final String WAITS = "\"cause\":\"unreadable\"";
+    private static final String PASSWORD = "/net/password";
+private static final String WAITS = "\"cause\":\"unreadable\"";
 
     private final ConfiguredRouter router = new ConfiguredRouter("report");
     private final FakeBackend device = router.device();
@@ -156,6 +161,52 @@ class ReadBeforeWriteTest {
         router.undo(router.set(PORT + "/unit[index=0]/address[ip=a]", "{'config':{'ip':'a','prefix-length':24}}"));
 
         assertThat(device.at(PORT + "/unit[index=0]")).isEmpty();
+    }
+
+    @Test
+    void timerThatCannotRestoreAPasswordNeedsConsent() {
+        device.configure(PASSWORD, "\"$6$theirs\"");
+        Command change = timed(update(PASSWORD, "'new'"));
+
+        assertThat(router.server.service().tryOut(change).effects())
+                .singleElement()
+                .matches(effect -> effect.kind() == Kind.NO_UNDO && effect.text().contains(PASSWORD));
+        assertThatThrownBy(() -> router.server.service().commit(change)).isInstanceOf(ConsentRequiredException.class);
+        router.delivered(router.server.service().commit(change.allowing(Consent.of(Kind.NO_UNDO))));
+        assertThat(device.at(PASSWORD)).isEqualTo("\"new\"");
+    }
+
+    @Test
+    void timerRestoresAPasswordOfOursWithoutConsent() {
+        router.set(PASSWORD, "'old'");
+
+        router.delivered(router.server.service().commit(timed(update(PASSWORD, "'new'"))));
+
+        assertThat(device.at(PASSWORD)).isEqualTo("\"new\"");
+    }
+
+    @Test
+    void deliveryRefusesATimedChangeThatItCouldNotTakeBack() {
+        device.configure(PASSWORD, "\"$6$theirs\"");
+        router.away();
+        CommitResult change = router.server.service().commit(timed(update(PASSWORD, "'new'")));
+
+        router.back();
+
+        assertThat(router.result(change).status()).isEqualTo(Status.REFUSED);
+        assertThat(router.result(change).message()).contains(PASSWORD, "--allow-effects no-undo");
+        assertThat(device.at(PASSWORD)).isEqualTo("\"$6$theirs\"");
+    }
+
+    @Test
+    void timerCostsNoFurtherRead() {
+        router.importAll();
+        router.drift();
+        int reads = device.exchanges.get();
+
+        router.delivered(router.server.service().commit(timed(update(PORT + "/mtu", "9000"))));
+
+        assertThat(device.exchanges).hasValue(reads + 2);
     }
 
     @Test

@@ -26,6 +26,8 @@ public record DestructiveEffect(TargetId target, String backend, String system, 
         RESUME,
         /** Something that somebody else has installed comes under the server's control. */
         TAKE_OVER,
+        /** A rollback timer or a verification cannot take all of the change back. */
+        NO_UNDO,
         /** The adapter could not be asked, or names a kind that this server does not know. */
         UNKNOWN;
 

@@ -100,7 +100,8 @@ public record Lineage(
         return new Lineage(isUndo, undone, importedFrom, isTimed, true, source.is(Source.Trait.AUTOMATIC), merged);
     }
 
-    Lineage timed() {
+    /** Returns this lineage for a change that is undone unless it is confirmed. */
+public Lineage timed() {
         return new Lineage(isUndo, undone, importedFrom, true, keepsDrift, isAutomatic, merged);
     }
 

@@ -54,7 +54,7 @@ final class ConsentCheck implements Examination {
                 continue;
             }
             boolean isExamined = known != null && known.isOf(target, part);
-            boolean needsBackends = effects.arePossibleAtBackends(part);
+            boolean needsBackends = effects.arePossibleAtBackends(command, part);
             if ((known == null && needsBackends)
                     || (!isExamined
                             && !command.consent()

@@ -85,13 +85,17 @@ final class DestructiveEffects {
     }
 
     /** Whether the effects of a part have to be found outside the committer. New entries in {@code system}, such as targets, have none. */
-    boolean arePossibleAtBackends(Candidate.Part part) {
+    boolean arePossibleAtBackends(Command command, Candidate.Part part) {
         EffectSource backends = source;
         TargetId target = part.tree().target();
         return target.equals(TargetId.SYSTEM)
                 ? !part.edits().stream().allMatch(DestructiveEffects::addsEntry)
-                : backends != null && backends.mayHaveEffects(target);
-    }
+                : backends != null && (backends.mayHaveEffects(target) || promisesUndo(command, part)); }
+
+private boolean promisesUndo(Command command, Candidate.Part part) {
+TargetId target = part.tree().target();
+return command.lineageAt(target).isTimed() && part.migrated().isEmpty() && !target.equals(TargetId.SYSTEM) && !targets.backends(target).isEmpty();
+}
 
     private static boolean addsEntry(Edit edit) {
         return edit.before() == null
@@ -179,6 +183,9 @@ final class DestructiveEffects {
                 return;
             }
             effects.addAll(ofFeatures(command, part));
+            if (backends != null && promisesUndo(command, part)) {
+                effects.addAll(backends.ofPromisedUndo(part.before(), change(command, part)));
+            }
             if (backends != null
                     && backends.mayHaveEffects(target)
                     && part.migrated().isEmpty()) {

@@ -24,6 +24,11 @@ public interface EffectSource {
     /** The destructive effects of a change, whether or not the adapters have it already. */
     List<DestructiveEffect> ofChange(TargetSnapshot before, TargetSnapshot after, Lineage lineage);
 
+    /** The places of a change that its rollback timer could not give back. It may be asked about any target. */
+    default List<DestructiveEffect> ofPromisedUndo(TargetSnapshot before, TargetChange change) {
+        return List.of();
+    }
+
     /** The destructive effects of removing a target. Asked before it is removed. */
     List<DestructiveEffect> ofRemoval(TargetSnapshot present, boolean isUndo, boolean isUnconfirmed);
 

@@ -1,5 +1,10 @@
 package dev.trimtab.southbound.driver;
 
+import dev.trimtab.southbound.state.StateReport;
+import dev.trimtab.southbound.plan.Unrestorable;
+import dev.trimtab.core.command.DestructiveEffect;
+import dev.trimtab.core.command.Consent;
+import dev.trimtab.model.Path;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.Maps;
@@ -219,6 +224,24 @@ public final class DeviceDriver implements Driver {
     public void save(Attempt attempt) throws BackendRefusedException, BackendUnavailableException {
         calls().requireSession(greeted);
         parts.save(attempt.plan());
+        if (attempt.isWrite() && attempt.timer() == null && !isFinal(attempt.goal())) {
+            requireRestorable(attempt);
+        }
+    }
+
+    /** Refuses a change whose timer could not take it back. It asks the store, which may have had no room for the saved values. */
+    private void requireRestorable(Attempt attempt) throws BackendRefusedException {
+        List<Path> places = attempt.changes().stream()
+                .filter(change -> change.revision().equals(attempt.to().revision())
+                        && !change.lineage().consent().allows(DestructiveEffect.Kind.NO_UNDO))
+                .flatMap(change ->
+                        Unrestorable.in(change, context.overwritten().by(context.id(), change.revision())).stream())
+                .toList();
+        if (!places.isEmpty()) {
+            throw new BackendRefusedException("nothing is sent, since no undo could give back what the device has at "
+                    + StateReport.listed(places) + ". Cancel the change, and repeat it with --" + Consent.OPTION + " "
+                    + DestructiveEffect.Kind.NO_UNDO);
+        }
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.driver;
 
+import dev.trimtab.southbound.plan.Unrestorable;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.google.common.collect.Maps;
@@ -77,19 +78,23 @@ public final class DevicePreview {
         return List.copyOf(lines);
     }
 
-    /** All previews. The trial asks the device itself what it would make of the operations. */
-    public List<BackendPreview> all(Function<BackendChange, List<BackendPreview>> trial)
-            throws BackendRefusedException, BackendUnavailableException {
-        var logged = LoggedChange.uncommitted(change);
-        TargetSnapshot after = Nodes.edited(present, logged.edits());
-        TargetSnapshot base = state().sent()
+    /** The configuration from which the device has yet to come to the present one. */
+    private TargetSnapshot base() { 
+        return state().sent()
                 .confirmed()
                 .filter(one ->
                         one.model().equals(present.model()) && one.revision().compareTo(present.revision()) < 0)
                 .orElse(present);
-        List<LoggedChange> waiting = base.revision().equals(present.revision())
+    }
+
+    private List<LoggedChange> waiting() {
+        return base().revision().equals(present.revision())
                 ? List.of()
-                : state().history().after(base);
+                : state().history().after(base());
+    }
+
+    private Plan plan(LoggedChange logged, TargetSnapshot after, List<LoggedChange> waiting)
+            throws BackendRefusedException, BackendUnavailableException {
         var step = new Backlog.Step(
                 change.revision(), 0, logged.edits().stream().map(Edit::path).toList());
         var goal = new Goal(
@@ -97,13 +102,33 @@ public final class DevicePreview {
                 new Backlog.Waiting(List.of(step), after, false, false, null),
                 waiting.isEmpty(),
                 state().sent().unconfirmed().isEmpty()
-                        ? Known.confirmed(base)
-                        : Known.confirmed(base).failed(),
+                        ? Known.confirmed(base())
+                        : Known.confirmed(base()).failed(),
                 present.time());
+        return planner.plan(
+                goal, Stream.concat(waiting.stream(), Stream.of(logged)).toList(), state().claimsOn(present), true);
+    }
+
+    /** The places at which no undo by the server could give back what the device has. */
+    public List<Path> unrestorable() throws BackendRefusedException, BackendUnavailableException {
+        var logged = LoggedChange.uncommitted(change);
+        return Unrestorable.arePossible(logged, present, planner)
+                ? plan(logged, Nodes.edited(present, logged.edits()), waiting()).restoration().savings().stream()
+                        .filter(saving -> saving.change().transaction() == logged.transaction())
+                        .flatMap(saving -> Unrestorable.in(logged, saving.nodes()).stream())
+                        .toList()
+                : List.of();
+    }
+
+    /** All previews. The trial asks the device itself what it would make of the operations. */
+    public List<BackendPreview> all(Function<BackendChange, List<BackendPreview>> trial)
+            throws BackendRefusedException, BackendUnavailableException {
+        var logged = LoggedChange.uncommitted(change);
+        TargetSnapshot after = Nodes.edited(present, logged.edits());
+        List<LoggedChange> waiting = waiting();
         Plan plan;
         try {
-            plan = planner.plan(
-                    goal, Stream.concat(waiting.stream(), Stream.of(logged)).toList(), state().claimsOn(present), true);
+            plan = plan(logged, after, waiting);
         } catch (BackendRefusedException e) {
             return List.of(new BackendPreview(
                     state().id().name(), "", BackendPreview.Outcome.REFUSED, String.valueOf(e.getMessage())));
@@ -193,11 +218,12 @@ public final class DevicePreview {
             all.add(
                     BackendPreview.unknown(
                             state().id(),
-                            "the device cannot be read, so what this overwrites is unknown; an undo will leave what it adds. "
-                                    + (state().policy().correctsDrift()
-                                            ? "The configured entries that it changes are written whole"
-                                            : "If an entry that it changes is gone there, it returns with only the changed values")));
+                            "the device cannot be read, so what this overwrites is unknown; an undo will leave what it adds. If an entry that it changes is gone there, it returns with only the changed values"));
             return;
+        }
+        if (plan.isUnread() && state().policy().readsBack()) {
+            all.add(BackendPreview.unknown(
+                    state().id(), "the device cannot be read, so this undo overwrites what others may have set at its places since"));
         }
         List<Node> conflicts = plan.conflicts(saving).toList();
         Stream<String> missing = saving.nodes().orElseThrow().stream()

@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.driver;
 
+import dev.trimtab.model.Path;
 import dev.trimtab.connections.proxy.Neighbours;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Lineage;
@@ -121,6 +122,17 @@ public final class Drivers implements AutoCloseable {
                     : Optional.empty();
         } catch (BackendRefusedException | BackendUnavailableException e) {
             return Optional.of(List.of(BackendPreview.unknown(context.id(), String.valueOf(e.getMessage()))));
+        }
+    }
+
+    /** The places of a timed change that neither the server nor the device's own timer could give back. Blocks. */
+    public List<Path> unrestorable(TargetChange change, TargetSnapshot present) {
+        try {
+            return backend.session() != 0 && !isAdapter() && get() instanceof DeviceDriver && backend.rollbackTimer().isEmpty()
+                    ? new DevicePreview(device.planner(), change, present).unrestorable()
+                    : List.of();
+        } catch (BackendRefusedException | BackendUnavailableException _) {
+            return List.of(); // delivery looks again before it sends the change
         }
     }
 

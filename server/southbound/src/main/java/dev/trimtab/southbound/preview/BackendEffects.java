@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.preview;
 
+import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.Notices;
@@ -82,6 +83,23 @@ public final class BackendEffects implements EffectSource {
                         ask(backend, before, after, lineage.isUndo(), lineage.isTimed()).stream(),
                         KnownDrift.of(backend).stream()
                                 .flatMap(drift -> drift.overwrittenBy(before, after, lineage).stream())))
+                .toList();
+    }
+
+    @Override
+    public List<DestructiveEffect> ofPromisedUndo(TargetSnapshot before, TargetChange change) {
+        return controllers.apply(before.target()).stream()
+                .filter(backend -> !backend.connection().isObserved() && !backend.hold().isOn())
+                .flatMap(backend -> backend.drivers().stream()
+                        .flatMap(drivers -> drivers.unrestorable(change, before).stream())
+                        .map(place -> new DestructiveEffect(
+                                before.target(),
+                                backend.id().name(),
+                                "",
+                                DestructiveEffect.Kind.NO_UNDO,
+                                place,
+                                "the automatic undo cannot give back what the device has at "
+                                        + SecretKeys.masked(before.model().root(), place))))
                 .toList();
     }
 

@@ -1,5 +1,6 @@
 package dev.trimtab.api.rest.transaction;
 
+import com.google.common.collect.Maps;
 import static dev.trimtab.api.rest.http.Dtos.each;
 import static dev.trimtab.api.rest.http.Dtos.nullIfEmpty;
 import static dev.trimtab.api.rest.http.Dtos.nullIfZero;
@@ -150,6 +151,15 @@ public final class Changes {
     /** Commits a request that leaves out some of the {@code requested} operations. */
     CommitResult commitPart(Request request, List<Operation> requested) {
         return commit(request.command(), requested, request.options());
+    }
+
+    /** The dry run of a verified change, which is undone like one with a timer. So its effects name what no undo can give back. */
+    CommitResult tryVerified(Request request, List<Operation> requested) {
+        Command command = request.command();
+        return commit(
+                command.withLineages(Maps.toMap(command.targets(), _ -> Lineage.NONE.timed())),
+                requested,
+                request.options());
     }
 
     private CommitResult commit(Command command, List<Operation> requested, WriteOptions options) {
