@@ -16,8 +16,16 @@ import java.util.function.Supplier;
 /** {@code --allow-effects}, together with the effects that a person has agreed to during one command. */
 public final class ConsentOption extends Arguments {
     static final String NAME = "allow-effects";
-    private static final List<String> KINDS =
-            List.of("uninstall", "delete", "replace", "interrupt", "overwrite", "replace-keys", "resume", "take-over", "no-undo");
+    private static final List<String> KINDS = List.of(
+            "uninstall",
+            "delete",
+            "replace",
+            "interrupt",
+            "overwrite",
+            "replace-keys",
+            "resume",
+            "take-over",
+            "no-undo");
 
     private final Supplier<List<String>> given = wordsOption(
             "--" + NAME + " KINDS",

@@ -1,18 +1,18 @@
 package dev.trimtab.southbound;
 
-import dev.trimtab.core.command.DestructiveEffect.Kind;
-import dev.trimtab.core.command.ConsentRequiredException;
-import dev.trimtab.core.command.Consent;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static dev.trimtab.southbound.ConfiguredRouter.PORT;
 import static dev.trimtab.southbound.ConfiguredRouter.json;
 import static dev.trimtab.southbound.ConfiguredRouter.update;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Confirmation;
+import dev.trimtab.core.command.Consent;
+import dev.trimtab.core.command.ConsentRequiredException;
+import dev.trimtab.core.command.DestructiveEffect.Kind;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.log.TargetResult.Status;
 import dev.trimtab.core.transaction.TestServer;
@@ -28,7 +28,7 @@ class ReadBeforeWriteTest {
     private static final Duration LONG = Duration.ofSeconds(60);
     private static final String TEXT = PORT + "/text";
     private static final String PASSWORD = "/net/password";
-private static final String WAITS = "\"cause\":\"unreadable\"";
+    private static final String WAITS = "\"cause\":\"unreadable\"";
 
     private final ConfiguredRouter router = new ConfiguredRouter("report");
     private final FakeBackend device = router.device();
@@ -170,7 +170,8 @@ private static final String WAITS = "\"cause\":\"unreadable\"";
 
         assertThat(router.server.service().tryOut(change).effects())
                 .singleElement()
-                .matches(effect -> effect.kind() == Kind.NO_UNDO && effect.text().contains(PASSWORD));
+                .matches(
+                        effect -> effect.kind() == Kind.NO_UNDO && effect.text().contains(PASSWORD));
         assertThatThrownBy(() -> router.server.service().commit(change)).isInstanceOf(ConsentRequiredException.class);
         router.delivered(router.server.service().commit(change.allowing(Consent.of(Kind.NO_UNDO))));
         assertThat(device.at(PASSWORD)).isEqualTo("\"new\"");

@@ -101,7 +101,7 @@ public record Lineage(
     }
 
     /** Returns this lineage for a change that is undone unless it is confirmed. */
-public Lineage timed() {
+    public Lineage timed() {
         return new Lineage(isUndo, undone, importedFrom, true, keepsDrift, isAutomatic, merged);
     }
 

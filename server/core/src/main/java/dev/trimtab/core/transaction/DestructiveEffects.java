@@ -90,12 +90,16 @@ final class DestructiveEffects {
         TargetId target = part.tree().target();
         return target.equals(TargetId.SYSTEM)
                 ? !part.edits().stream().allMatch(DestructiveEffects::addsEntry)
-                : backends != null && (backends.mayHaveEffects(target) || promisesUndo(command, part)); }
+                : backends != null && (backends.mayHaveEffects(target) || promisesUndo(command, part));
+    }
 
-private boolean promisesUndo(Command command, Candidate.Part part) {
-TargetId target = part.tree().target();
-return command.lineageAt(target).isTimed() && part.migrated().isEmpty() && !target.equals(TargetId.SYSTEM) && !targets.backends(target).isEmpty();
-}
+    private boolean promisesUndo(Command command, Candidate.Part part) {
+        TargetId target = part.tree().target();
+        return command.lineageAt(target).isTimed()
+                && part.migrated().isEmpty()
+                && !target.equals(TargetId.SYSTEM)
+                && !targets.backends(target).isEmpty();
+    }
 
     private static boolean addsEntry(Edit edit) {
         return edit.before() == null

@@ -45,13 +45,17 @@ public final class OverwriteNotices {
         }
     }
 
-    /** Takes note of a plan that the device has confirmed. Under the policy {@code correct}, Trimtab's values win anyway. */
-    public void note(Plan plan, List<LoggedChange> changes) {
+    /**
+     * Takes note of a plan that the device may have carried out. Under the policy {@code correct}, Trimtab's values win anyway.
+     *
+     * @param hasResult false if the device has not answered, so that nothing else names what the plan overwrites
+     */
+    public void note(Plan plan, List<LoggedChange> changes, boolean hasResult) {
         List<Notice> next = new ArrayList<>(notices);
         for (Replay.Saving saving : plan.restoration().savings()) {
             LoggedChange change = saving.change();
             if (plan.change().isEmpty()
-                    || context.policy().correctsDrift()
+                    || (hasResult && context.policy().correctsDrift())
                     || change.lineage().consent().allows(DestructiveEffect.Kind.OVERWRITE)
                     || next.stream().anyMatch(one -> one.transaction() == change.transaction())) {
                 continue;

@@ -1,17 +1,15 @@
 package dev.trimtab.southbound.driver;
 
-import dev.trimtab.southbound.state.StateReport;
-import dev.trimtab.southbound.plan.Unrestorable;
-import dev.trimtab.core.command.DestructiveEffect;
-import dev.trimtab.core.command.Consent;
-import dev.trimtab.model.Path;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.Maps;
 import dev.trimtab.connections.proxy.Neighbours;
+import dev.trimtab.core.command.Consent;
+import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.model.Path;
 import dev.trimtab.southbound.apply.Evidence;
 import dev.trimtab.southbound.apply.OverwriteNotices;
 import dev.trimtab.southbound.apply.ResultRecorder;
@@ -37,8 +35,10 @@ import dev.trimtab.southbound.observe.Revocation;
 import dev.trimtab.southbound.plan.Backlog;
 import dev.trimtab.southbound.plan.DevicePlanner;
 import dev.trimtab.southbound.plan.Goal;
+import dev.trimtab.southbound.plan.Unrestorable;
 import dev.trimtab.southbound.records.BackendContext;
 import dev.trimtab.southbound.records.DeliveryState;
+import dev.trimtab.southbound.state.StateReport;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -268,7 +268,7 @@ public final class DeviceDriver implements Driver {
 
     /** Shows which values of others a write without an answer may have overwritten. */
     public void unanswered(Attempt attempt) {
-        notices.note(attempt.plan(), attempt.changes());
+        notices.note(attempt.plan(), attempt.changes(), false);
     }
 
     /** A confirmed commit is refused as a whole. */
@@ -282,7 +282,7 @@ public final class DeviceDriver implements Driver {
         List<Backlog.Step> steps = attempt.goal().allSteps(context);
         Optional<String> unsaved = attempt.isWrite() ? saver.applied(sent) : Optional.empty();
         Optional<Hold.Reason> hold = calls().note(attempt, evidence);
-        notices.note(attempt.plan(), attempt.changes());
+        notices.note(attempt.plan(), attempt.changes(), true);
         context.report()
                 .leftBehind(
                         evidence.leftBehind(),

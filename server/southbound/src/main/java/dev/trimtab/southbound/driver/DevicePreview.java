@@ -1,6 +1,5 @@
 package dev.trimtab.southbound.driver;
 
-import dev.trimtab.southbound.plan.Unrestorable;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.google.common.collect.Maps;
@@ -36,6 +35,7 @@ import dev.trimtab.southbound.plan.Known;
 import dev.trimtab.southbound.plan.Plan;
 import dev.trimtab.southbound.plan.Replay;
 import dev.trimtab.southbound.plan.RestrictionEffects;
+import dev.trimtab.southbound.plan.Unrestorable;
 import dev.trimtab.southbound.records.DeliveryState;
 import dev.trimtab.southbound.records.LoggedChange;
 import dev.trimtab.southbound.records.Overwritten.Kind;
@@ -79,7 +79,7 @@ public final class DevicePreview {
     }
 
     /** The configuration from which the device has yet to come to the present one. */
-    private TargetSnapshot base() { 
+    private TargetSnapshot base() {
         return state().sent()
                 .confirmed()
                 .filter(one ->
@@ -223,7 +223,8 @@ public final class DevicePreview {
         }
         if (plan.isUnread() && state().policy().readsBack()) {
             all.add(BackendPreview.unknown(
-                    state().id(), "the device cannot be read, so this undo overwrites what others may have set at its places since"));
+                    state().id(),
+                    "the device cannot be read, so this undo overwrites what others may have set at its places since"));
         }
         List<Node> conflicts = plan.conflicts(saving).toList();
         Stream<String> missing = saving.nodes().orElseThrow().stream()

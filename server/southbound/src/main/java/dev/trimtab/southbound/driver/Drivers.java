@@ -1,6 +1,5 @@
 package dev.trimtab.southbound.driver;
 
-import dev.trimtab.model.Path;
 import dev.trimtab.connections.proxy.Neighbours;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Lineage;
@@ -8,6 +7,7 @@ import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.Match;
+import dev.trimtab.model.Path;
 import dev.trimtab.southbound.apply.StartupSaver;
 import dev.trimtab.southbound.apply.UnsavedEdits;
 import dev.trimtab.southbound.backend.Backend;
@@ -128,7 +128,10 @@ public final class Drivers implements AutoCloseable {
     /** The places of a timed change that neither the server nor the device's own timer could give back. Blocks. */
     public List<Path> unrestorable(TargetChange change, TargetSnapshot present) {
         try {
-            return backend.session() != 0 && !isAdapter() && get() instanceof DeviceDriver && backend.rollbackTimer().isEmpty()
+            return backend.session() != 0
+                            && !isAdapter()
+                            && get() instanceof DeviceDriver
+                            && backend.rollbackTimer().isEmpty()
                     ? new DevicePreview(device.planner(), change, present).unrestorable()
                     : List.of();
         } catch (BackendRefusedException | BackendUnavailableException _) {

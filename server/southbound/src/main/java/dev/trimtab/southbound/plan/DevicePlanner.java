@@ -21,6 +21,7 @@ import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.diff.Difference;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.diff.UserOrder;
+import dev.trimtab.southbound.observe.Additions;
 import dev.trimtab.southbound.observe.Correction;
 import dev.trimtab.southbound.observe.DeviceComparison;
 import dev.trimtab.southbound.observe.DeviceComparison.Scope;
@@ -188,10 +189,20 @@ public record DevicePlanner(DeliveryState state, DeviceReads reads, long term) {
                 .correcting(
                         state.sent().confirmed().isEmpty() ? List.of() : corrected(drift, goal, plan),
                         // Drift may have been the cause of a refusal.
-                        found == null
-                                ? goal.known().hasRefused()
-                                : found.correctable(correction).size()
-                                        < found.differences().count());
+                        (found == null
+                                        ? goal.known().hasRefused()
+                                        : found.correctable(correction).size()
+                                                < found.differences().count())
+                                || partsFromConfiguration(plan, changes));
+    }
+
+    /** The undo of an import brings back values that the device lacks. An exclusive device may get values back that the configuration lacks. */
+    private boolean partsFromConfiguration(Plan plan, List<LoggedChange> changes) {
+        return (state.policy().isExclusive() && plan.writesOldValues())
+                || changes.stream()
+                        .anyMatch(change -> change.isImportAt(state.id())
+                                && change.lineage().isUndo()
+                                && change.edits().stream().anyMatch(Edit.Put.class::isInstance));
     }
 
     /** Two stored entries whose keys mean the same may be one at the device. The one that stays is written again when the other goes. */
@@ -318,6 +329,7 @@ public record DevicePlanner(DeliveryState state, DeviceReads reads, long term) {
                 && plan.restoration().savings().stream()
                         .allMatch(saving -> saving.named().isEmpty())
                 && state.records().prior().read().isEmpty()
+                && !hasOthersInRemovedContainer(plan)
                 && reads.optional(() -> reads.beforeWriting(places, to)).stream()
                         .allMatch(present -> places.stream()
                                 .map(place -> PathResolver.logged(to.model(), place))
@@ -326,6 +338,21 @@ public record DevicePlanner(DeliveryState state, DeviceReads reads, long term) {
                                         .anyMatch(one -> UserOrder.isSame(
                                                 one.read(at.id()).orElse(null),
                                                 present.tree().readNode(at.id()).orElse(null)))));
+    }
+
+    /** A container goes with its last value of ours. No preview names what others have in it, as it does for an entry. */
+    private boolean hasOthersInRemovedContainer(Plan plan) {
+        TargetSnapshot to = plan.to();
+        List<Path> containers = plan.removed().stream()
+                .map(path -> PathResolver.logged(to.model(), path))
+                .filter(at -> at.schema().kind() == SchemaNode.Kind.CONTAINER && !Nodes.isEntity(at))
+                .map(Instance::path)
+                .toList();
+        return !containers.isEmpty()
+                && reads.optional(() -> reads.beforeWriting(containers, to)).stream()
+                        .flatMap(present -> new Additions(to.model(), plan.from(), present, reads.areExact())
+                                .ofOthersAnywhere(state.memory()).stream())
+                        .anyMatch(added -> Nodes.isWithin(added.path(), Set.copyOf(containers)));
     }
 
     /** The values that services have overwritten, and that the change of a dry run would bring back. */

@@ -71,7 +71,7 @@ final class OwnedListChanges {
         try {
             present = device.at(lists, intended);
         } catch (BackendRefusedException _) {
-            return; // the change is sent all the same
+            return; // only an undo, or a device without read-back, goes on then
         }
         for (Path list : lists) {
             add(new OwnedList(intended.model(), list, present, device.areExact()), places.contains(Path.ROOT));

@@ -79,7 +79,7 @@ final class PriorReader {
             try {
                 saveAround(nodes);
             } catch (BackendRefusedException _) {
-                // The change is sent all the same.
+                // Only a device without read-back gets the change then.
             }
         }
     }

@@ -196,7 +196,7 @@ public final class SharedDeviceDiff {
     }
 
     /** The deletes of the leaves whose hash the device still has from the time when it got their present value. */
-    private List<Edit> hashed(DeviceMemory memory) throws BackendUnavailableException {
+    private List<Edit> hashed(DeviceMemory memory) {
         List<Match> leaves = memory.within(Path.ROOT).stream()
                 .filter(fact -> fact.kind() == DeviceMemory.Kind.HASHED)
                 .flatMap(fact -> Nodes.at(intended, fact.path()).stream())
@@ -205,16 +205,12 @@ public final class SharedDeviceDiff {
         if (leaves.isEmpty()) {
             return List.of();
         }
-        try {
-            PresentTree present = device.all(ours(), intended);
-            return leaves.stream()
-                    .map(leaf -> leaf.instance().path())
-                    .filter(leaf -> hasItsHash(leaf, memory, present))
-                    .<Edit>map(leaf -> new Edit.Delete(leaf, ""))
-                    .toList();
-        } catch (BackendRefusedException _) {
-            return List.of();
-        }
+        return device.optional(() -> device.all(ours(), intended)).stream()
+                .flatMap(present -> leaves.stream()
+                        .map(leaf -> leaf.instance().path())
+                        .filter(leaf -> hasItsHash(leaf, memory, present)))
+                .<Edit>map(leaf -> new Edit.Delete(leaf, ""))
+                .toList();
     }
 
     /** A password that is never shown may have its hash in a leaf beside it. */
@@ -241,24 +237,21 @@ public final class SharedDeviceDiff {
     }
 
     /** Without its hash, a deleted password would go on working. */
-    private List<Path> hashesOfDeleted(DeviceMemory memory) throws BackendUnavailableException {
+    private List<Path> hashesOfDeleted(DeviceMemory memory) {
         List<Path> hashes = deletes.paths().stream()
                 .filter(path -> memory.knows(DeviceMemory.Kind.HASHED, path, null)
                         && Nodes.at(intended, path).isEmpty())
                 .flatMap(password -> hashesBeside(password, memory).stream())
                 .filter(hash -> Nodes.at(intended, hash).isEmpty())
                 .toList();
-        try {
-            PresentTree present = device.at(hashes, intended);
-            return hashes.stream()
-                    .filter(hash -> memory.knows(
-                            DeviceMemory.Kind.ADDED,
-                            hash,
-                            present.json(intended.model(), hash).orElse(null)))
-                    .toList();
-        } catch (BackendRefusedException _) {
-            return List.of();
-        }
+        return hashes.stream()
+                .filter(hash -> device.optional(() -> device.at(hashes, intended))
+                        .filter(present -> memory.knows(
+                                DeviceMemory.Kind.ADDED,
+                                hash,
+                                present.json(intended.model(), hash).orElse(null)))
+                        .isPresent())
+                .toList();
     }
 
     /** What others have added at strict paths. A leaf-list loses their values by being written. */

@@ -194,19 +194,12 @@ public final class SharedLeafLists {
         } catch (BackendRefusedException e) {
             for (Match list : lists) {
                 if (from.isEmpty() || !from.stream().allMatch(one -> Nodes.isIn(one, list))) {
-                    throw cannotChange(list.instance(), e);
+                    throw e;
                 }
                 unread.add(new Edit.Delete(list.instance().path(), ""));
             }
             return Optional.empty();
         }
-    }
-
-    private static BackendRefusedException cannotChange(Instance list, BackendRefusedException read) {
-        return new BackendRefusedException(
-                "the values of " + list.path() + " cannot be changed: the device does not tell which others it has ("
-                        + read.getMessage()
-                        + "). It is tried again each minute. A device that nobody else configures needs no read with connection/exclusive on and read-back off");
     }
 
     /** The values of others keep their positions. Ours take the other positions, in our order. A new one goes before its successor, or last. */
@@ -313,7 +306,7 @@ public final class SharedLeafLists {
                                             .anyMatch(ours -> isShared(ours, claims)))
                                     .isPresent());
             if (wasShared) {
-                throw cannotChange(list, e);
+                throw e;
             }
             return Optional.empty();
         }

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /** Keeps a change from destroying what an import skips, since no undo could bring that back. Source: ADR 138. */
 record SkippedNodes(DeliveryState state, DeviceReads reads) {
-    /** Whether the plan for an exclusive device touches such a node, or deletes from an ordered list with one. True if the read fails. */
+    /** Whether the plan for an exclusive device touches such a node, or deletes from an ordered list with one. True for an unread undo. */
     boolean mayBeIn(Plan plan) {
         TargetSnapshot to = plan.to();
         Set<Path> removed = Set.copyOf(plan.removed());

@@ -1,7 +1,7 @@
 package dev.trimtab.southbound.plan;
 
-import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.southbound.observe.HashedLeaves;
 import dev.trimtab.southbound.records.DeliveryState;
@@ -33,8 +33,9 @@ public final class Unrestorable {
 
     /** Returns the places of a change, by what was saved for it. Nothing is saved if the device could not be read. */
     public static List<Path> in(LoggedChange change, Optional<List<Node>> saved) {
-        return saved.map(nodes ->
-                        nodes.stream().filter(node -> node.kind() == Kind.UNKNOWN).map(Node::path))
+        return saved.map(nodes -> nodes.stream()
+                        .filter(node -> node.kind() == Kind.UNKNOWN)
+                        .map(Node::path))
                 .orElseGet(() -> change.edits().stream().map(Edit::path))
                 .toList();
     }

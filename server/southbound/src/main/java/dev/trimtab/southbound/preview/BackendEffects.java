@@ -1,6 +1,5 @@
 package dev.trimtab.southbound.preview;
 
-import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.Notices;
@@ -8,6 +7,7 @@ import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.transaction.EffectSource;
+import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.VisibleEdits;
 import dev.trimtab.model.Path;
@@ -89,7 +89,8 @@ public final class BackendEffects implements EffectSource {
     @Override
     public List<DestructiveEffect> ofPromisedUndo(TargetSnapshot before, TargetChange change) {
         return controllers.apply(before.target()).stream()
-                .filter(backend -> !backend.connection().isObserved() && !backend.hold().isOn())
+                .filter(backend ->
+                        !backend.connection().isObserved() && !backend.hold().isOn())
                 .flatMap(backend -> backend.drivers().stream()
                         .flatMap(drivers -> drivers.unrestorable(change, before).stream())
                         .map(place -> new DestructiveEffect(

@@ -345,8 +345,7 @@ final class CheckRunner {
                 if (unconfirmed != null) {
                     statements.addAll(Statement.of(
                             Statement.Source.AUDIT, unconfirmed.plan().corrected()));
-                    Evidence.overwritten(unconfirmed.plan()).stream()
-                            .filter(_ -> !settings.policy().correctsDrift())
+                    Evidence.overwritten(unconfirmed.plan())
                             .forEach(path -> statements.add(Statement.overwritten(path)));
                 }
                 status = "pending";

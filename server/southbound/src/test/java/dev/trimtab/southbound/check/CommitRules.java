@@ -9,9 +9,10 @@ import org.jspecify.annotations.Nullable;
  * The rules for a confirmed commit, from its write until the device has followed the decision. The target is locked meanwhile.
  *
  * @param nodes those that the commit changes
+ * @param committed the configuration with the commit
  * @param decision the step that has confirmed or cancelled it; null while it waits
  */
-record CommitRules(Set<String> nodes, Step.@Nullable Kind decision) {
+record CommitRules(Set<String> nodes, Values committed, Step.@Nullable Kind decision) {
     private static final String LEAVES = "8 a commit that was not confirmed leaves something";
 
     /** What a device has once no commit waits any more, and whether one does. */
@@ -19,7 +20,7 @@ record CommitRules(Set<String> nodes, Step.@Nullable Kind decision) {
 
     static CommitRules of(Judge.Scene before, Judge.Scene after) {
         Values wanted = after.configuration().effective();
-        return new CommitRules(before.configuration().effective().differences(wanted), null);
+        return new CommitRules(before.configuration().effective().differences(wanted), wanted, null);
     }
 
     /**
@@ -45,7 +46,12 @@ record CommitRules(Set<String> nodes, Step.@Nullable Kind decision) {
                         && !before.isLocked()
                         && (!before.values().has(node) || (isUnread && nodes.contains(node)))
                         && keeps.agrees(wanted, node);
-                Judge.require(isNamed || isUndone, LEAVES, node);
+                // A colleague who repeats the commit looks like a device that has not rolled it back.
+                boolean isRepeated = now != null
+                        && nodes.contains(node)
+                        && before.values().effective().agrees(committed, node)
+                        && keeps.agrees(wanted, node);
+                Judge.require(isNamed || isUndone || isRepeated, LEAVES, node);
             }
             // A value that is written again, and then corrected within the step, shows only in the audit log.
             told.from(Statement.Source.AUDIT).stream()
@@ -58,7 +64,7 @@ record CommitRules(Set<String> nodes, Step.@Nullable Kind decision) {
                             one));
         }
         if (now == null || !told.isConfirmed()) {
-            return Optional.of(new CommitRules(nodes, now));
+            return Optional.of(new CommitRules(nodes, committed, now));
         }
         if (told.status().equals("applied")) {
             Judge.require(!after.isLocked(), "8 applied, but the device still waits for the decision", scene.device());
@@ -67,6 +73,6 @@ record CommitRules(Set<String> nodes, Step.@Nullable Kind decision) {
                     "8 a confirmed commit is lost",
                     node));
         }
-        return after.isLocked() ? Optional.of(new CommitRules(nodes, now)) : Optional.empty();
+        return after.isLocked() ? Optional.of(new CommitRules(nodes, committed, now)) : Optional.empty();
     }
 }

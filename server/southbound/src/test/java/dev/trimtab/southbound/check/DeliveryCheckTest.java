@@ -142,7 +142,13 @@ class DeliveryCheckTest {
             UNREADABLE_SECRET | CORRECT | false | change user[a]/password=u, undo 1, import, colleague user[a]/password=c, change user[a]/password=u
             UNREADABLE_SECRET | CORRECT | false | change user[a]/password=u, undo 1, import, colleague -user[a]/password, change user[a]/password=u
             UNREADABLE_SECRET | CORRECT | false | import, timed user[a]/password=u, failed_read, expire, change user[a]/password=u
-            """)
+        DEFAULT         | CORRECT | false | change port[a]/mtu=9000, colleague port[a]/mtu=1400, import, restart, undo 2
+        DEFAULT         | CORRECT | true | import, colleague port[a]/mtu=1400, change port[a]/mtu=1500, exchange, undo 2, exchange
+        READABLE_SECRET | CORRECT | true | import, undo 1, adopt, correct, service access/admin[.=s], colleague access/admin[.=c], service access/admin[.=s]
+        CHOICE          | CORRECT | false | failed_read, service clock/city=s, lost_answer, timer
+        LEAF            | REPORT | true  | import, timed -motd, cut, cancel, colleague -motd, restart
+        LIST            | REPORT | false | change port[b]/text=u, failed_read, undo 1, timer
+        """)
     void sequenceKeepsTheRules(Shape shape, ConnectionSettings.Drift.Policy policy, boolean isExclusive, String steps) {
         assertThat(new Explorer(shape, new Setting(policy, isExclusive)).story(steps))
                 .endsWith("\n");

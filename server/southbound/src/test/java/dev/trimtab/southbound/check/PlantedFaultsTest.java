@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("rare")
 class PlantedFaultsTest {
     @ParameterizedTest
-    @MethodSource("dev.trimtab.southbound.check.PlantedFault#all")
+    @MethodSource({"dev.trimtab.southbound.check.PlantedFault#all", "dev.trimtab.southbound.check.PlannerFaults#all"})
     void checkFinds(PlantedFault fault) {
         var explorer = new Explorer(fault.shape(), new Setting(fault.policy(), false).with(fault.plant()));
 

@@ -152,7 +152,7 @@ final class Promise {
     private void addUnseen(String node) {
         String wanted = round.wanted().get(node);
         // A leaf-list is written as a whole.
-        if (node.contains("[.=") && !(round.isFresh() && !round.isUnread()) && isListChanged(node)) {
+        if (node.contains("[.=") && (!round.isFresh() || round.isUnread()) && isListChanged(node)) {
             put(node, wanted, false);
         }
         for (Request one : round.waiting()) {
@@ -189,7 +189,7 @@ final class Promise {
     /** What YANG implies: a value comes with its entry, and takes the place of the other case of its choice. */
     private void addImplied() {
         Values has = round.has();
-        for (String node : has.nodes()) {
+        for (String node : round.after().device().nodes()) { // a default too
             if (values.containsKey(node) && allows(node, has.get(node))) {
                 Values.entryAround(node).ifPresent(entry -> put(entry, "", true));
                 nodes.stream().filter(other -> Values.areRivals(node, other)).forEach(other -> put(other, null, true));

@@ -7,6 +7,9 @@ import dev.trimtab.southbound.driver.PreviewLine.Kind;
 /** The rules for an undo: the device is as it was before the undone change, wherever nobody has touched it since. */
 record UndoRules(Round round, Effect undone) {
     void judge() {
+        if (round.isUnread() && !round.told().isConfirmed()) {
+            return; // the undo is pending, and a read has to finish it
+        }
         Values had = round.had();
         Values has = round.has();
         for (String node : undone.before().nodes()) {
@@ -20,8 +23,7 @@ record UndoRules(Round round, Effect undone) {
                 .filter(node -> had.agrees(undone.after(), node) && isSurrounded(node) && !isWarnedOf(node))
                 .forEach(this::judgeNode);
         require(
-                !undone.wasRead()
-                        || isUnverified()
+                !undone.isSeen()
                         || round.told().from(Statement.Source.AUDIT).stream()
                                 .anyMatch(one -> one.after().kind() == Kind.ORDER)
                         || !had.rules().equals(undone.after().rules())
@@ -33,13 +35,12 @@ record UndoRules(Round round, Effect undone) {
     private void judgeNode(String node) {
         boolean isOfService = round.step().kind() == Step.Kind.SERVICE;
         // A service saves only the values that it means to overwrite.
-        if (isUnverified()
-                || (isOfService
-                        && (round.wanted().has(node)
-                                || (undone.isPartial() && (!round.changes(node) || node.contains("[.=")))))) {
+        if (isOfService
+                && (round.wanted().has(node)
+                        || (undone.isPartial() && (!round.changes(node) || node.contains("[.="))))) {
             return;
         }
-        if (undone.wasRead()) {
+        if (undone.isSeen()) {
             require(round.has().agrees(undone.before(), node), "3 an undo does not restore", node);
         } else {
             require(
@@ -47,14 +48,9 @@ record UndoRules(Round round, Effect undone) {
                             || round.has().has(node)
                             || !round.had().has(node)
                             || !undone.before().has(node),
-                    "3 an undo deletes what was not read",
+                    "3 an undo deletes what the device had",
                     node);
         }
-    }
-
-    /** An undo that cannot read may miss something, unless it claims to be applied. */
-    private boolean isUnverified() {
-        return round.isUnread() && !round.told().status().equals("applied");
     }
 
     /** Whether the user is told that the node, or the other case of its choice, gets something else. The promise checks what it gets. */
@@ -65,10 +61,7 @@ record UndoRules(Round round, Effect undone) {
                     case WARNING -> one.after().kind() != Kind.UNSAID;
                     case AUDIT, DIFFERENCE -> true;
                     case RESULT ->
-                        round.isUnread()
-                                ? one.after().kind() == Kind.REST
-                                : round.fault() == Step.Kind.REFUSAL
-                                        && one.after().kind() == Kind.UNCHANGED;
+                        round.fault() == Step.Kind.REFUSAL && one.after().kind() == Kind.UNCHANGED;
                     case PREVIEW, PLAN -> false;
                 });
     }

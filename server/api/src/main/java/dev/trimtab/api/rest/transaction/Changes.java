@@ -1,12 +1,12 @@
 package dev.trimtab.api.rest.transaction;
 
-import com.google.common.collect.Maps;
 import static dev.trimtab.api.rest.http.Dtos.each;
 import static dev.trimtab.api.rest.http.Dtos.nullIfEmpty;
 import static dev.trimtab.api.rest.http.Dtos.nullIfZero;
 import static dev.trimtab.api.rest.http.Dtos.raw;
 import static dev.trimtab.api.rest.http.Dtos.word;
 
+import com.google.common.collect.Maps;
 import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Media;
@@ -426,7 +426,8 @@ public final class Changes {
     }
 
     /** The drift at the places of a dry run's operations; null for none. */
-    @Nullable List<ApiPlaceDriftDto> drift(Principal principal, List<Operation> operations, CommitResult tried) {
+    @Nullable
+    List<ApiPlaceDriftDto> drift(Principal principal, List<Operation> operations, CommitResult tried) {
         return nullIfEmpty(each(
                 backends.drift().at(principal, operations, tried.targets()),
                 one -> new ApiPlaceDriftDto(one.target().value(), TransactionJson.edits(one.edits()))
@@ -435,7 +436,8 @@ public final class Changes {
     }
 
     /** The destructive effects of a valid change set; null for none. */
-    @Nullable List<ApiEffectDto> effects(Principal principal, Preview preview) {
+    @Nullable
+    List<ApiEffectDto> effects(Principal principal, Preview preview) {
         return TransactionJson.effects(transactions.previews().effects(principal, preview));
     }
 

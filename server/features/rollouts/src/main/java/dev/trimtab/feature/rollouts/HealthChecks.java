@@ -95,6 +95,7 @@ record HealthChecks(Kernel kernel, Subjects subjects) {
         });
         result.effects().stream()
                 .filter(effect -> effect.kind() != DestructiveEffect.Kind.OVERWRITE) // the undo gives that value back
+                .filter(effect -> effect.kind() != DestructiveEffect.Kind.NO_UNDO) // the author decides, by consent
                 .findFirst()
                 .ifPresent(effect -> {
                     throw refusal("an undo could not repair its effect at " + effect.target() + ": " + effect.text());

@@ -1,0 +1,69 @@
+package dev.trimtab.southbound.check;
+
+import dev.trimtab.southbound.backend.BackendChange;
+import dev.trimtab.southbound.loop.Attempt;
+import dev.trimtab.southbound.loop.Event;
+import dev.trimtab.southbound.plan.Plan;
+import dev.trimtab.southbound.plan.Replay;
+import dev.trimtab.southbound.plan.Restoration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/** The {@link PlantedFault}s in what the planner gives to delivery. */
+final class PlannerFaults {
+    private PlannerFaults() {}
+
+    static Stream<PlantedFault> all() {
+        return Stream.of(
+                new PlantedFault(
+                        "a plan without its deletes",
+                        Shape.LEAF,
+                        "1 the device does not get what the preview showed",
+                        plans(PlannerFaults::withoutDeletes)),
+                new PlantedFault(
+                        "a plan that saves nothing, as if it had not read",
+                        Shape.LEAF,
+                        "3 an undo does not restore",
+                        plans(PlannerFaults::unsaved)));
+    }
+
+    private static Plant plans(UnaryOperator<Plan> fault) {
+        return Plants.event(Event.Planned.class, planned -> {
+            Attempt one = planned.attempt();
+            return new Event.Planned(new Attempt(
+                    one.goal(), fault.apply(one.plan()), one.changes(), one.isWrite(), one.isDoubtful(), one.timer()));
+        });
+    }
+
+    private static Plan withoutDeletes(Plan plan) {
+        BackendChange change = plan.change();
+        return plan.with(new BackendChange(change.term(), List.of(), change.replacements(), change.updates()));
+    }
+
+    private static Plan unsaved(Plan plan) {
+        Restoration real = plan.restoration();
+        List<Replay.Saving> savings = real.savings().stream()
+                .map(one -> new Replay.Saving(one.change(), Optional.of(List.of()), one.named(), one.isNew()))
+                .toList();
+        return new Plan(
+                plan.change(),
+                new Restoration(
+                        real.route(),
+                        real.restored(),
+                        real.released(),
+                        real.unrestored(),
+                        real.drifted(),
+                        savings,
+                        real.hasImport()),
+                plan.places(),
+                plan.removed(),
+                plan.moved(),
+                plan.leftBehind(),
+                plan.corrected(),
+                plan.leavesDrift(),
+                plan.reads(),
+                plan.services());
+    }
+}
