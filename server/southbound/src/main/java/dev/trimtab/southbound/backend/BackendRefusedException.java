@@ -1,5 +1,7 @@
 package dev.trimtab.southbound.backend;
 
+import java.util.Set;
+
 /** A backend refused a change for a reason that a retry does not fix; the message is the backend's reason. */
 public final class BackendRefusedException extends Exception {
     private static final long serialVersionUID = 1;
@@ -7,6 +9,7 @@ public final class BackendRefusedException extends Exception {
     private final boolean isRepeated;
     private final String code;
     private boolean isPartial;
+    private transient Set<Advice> advice = Set.of();
 
     public BackendRefusedException(String reason) {
         this(reason, false);
@@ -27,6 +30,18 @@ public final class BackendRefusedException extends Exception {
         var exception = new BackendRefusedException(reason);
         exception.isPartial = true;
         return exception;
+    }
+
+    /** The server's own refusal to send a change, with the ways on that its reason names. */
+    public static BackendRefusedException advising(String reason, Advice... ways) {
+        var exception = new BackendRefusedException(reason);
+        exception.advice = Set.of(ways);
+        return exception;
+    }
+
+    /** Empty unless it was made by {@link #advising}. */
+    public Set<Advice> advice() {
+        return advice;
     }
 
     /** Whether it was made by {@link #partial}. */

@@ -4,6 +4,7 @@ import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.backend.Advice;
 import dev.trimtab.southbound.hold.HoldRecord.Reading;
 import dev.trimtab.southbound.observe.Observed;
 import dev.trimtab.southbound.records.ChangeLog;
@@ -11,6 +12,7 @@ import dev.trimtab.southbound.state.Cause;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -42,7 +44,7 @@ public record Hold(Subject subject, HoldRecord record, Stage stage, Asked asked)
     }
 
     /** The hold after a comparison. The message says why it goes on, and is empty if it has ended. */
-    public record Judged(Hold hold, String message) {}
+    public record Judged(Hold hold, String message, Set<Advice> advice) {}
 
     /** Why a backend is held. The names are stored. */
     public enum Reason {
@@ -272,21 +274,33 @@ public record Hold(Subject subject, HoldRecord record, Stage stage, Asked asked)
                 || (mayBeAnother() && asked.seen().session() >= 0)) {
             return next.keep("not all that it has can be compared", false);
         }
-        return new Judged(next.released(), "");
+        return new Judged(next.released(), "", Set.of());
     }
 
     /** Says why the hold goes on, unless somebody has corrected the backend. */
     public Judged keep(String why, boolean canAdopt) {
         if (record.reading() == Reading.CORRECTED && !isAnother()) {
-            return new Judged(released(), "");
+            return new Judged(released(), "", Set.of());
         }
         return new Judged(
                 this,
-                reason().map(now -> "held since " + now.event + ", because " + why + ". " + advice(now, canAdopt))
-                        .orElse(""));
+                reason().map(now -> "held since " + now.event + ", because " + why + ". "
+                                + words(now, advice(now, canAdopt)))
+                        .orElse(""),
+                reason().map(now -> advice(now, canAdopt)).orElse(Set.of()));
     }
 
-    private String advice(Reason now, boolean canAdopt) {
+    private Set<Advice> advice(Reason now, boolean canAdopt) {
+        if (subject.isObserved()) {
+            return Set.of(Advice.ADOPT);
+        }
+        if (now == Reason.UNDONE_IMPORT || now == Reason.MIGRATION) {
+            return Set.of(Advice.IMPORT, Advice.CORRECT);
+        }
+        return canAdopt ? Set.of(Advice.ADOPT, Advice.CORRECT) : Set.of(Advice.CORRECT);
+    }
+
+    private String words(Reason now, Set<Advice> advice) {
         TargetId target = subject.target();
         String drift = "'trimtab drift " + target;
         if (subject.isObserved()) {
@@ -298,9 +312,9 @@ public record Hold(Subject subject, HoldRecord record, Stage stage, Asked asked)
             default -> "you ";
         };
         return "It gets nothing until " + start
-                + (now == Reason.UNDONE_IMPORT || now == Reason.MIGRATION
+                + (advice.contains(Advice.IMPORT)
                         ? "run 'trimtab import " + target + "', or "
-                        : canAdopt ? "adopt what it has, or " : "")
+                        : advice.contains(Advice.ADOPT) ? "adopt what it has, or " : "")
                 + "run " + drift + " --correct" + (now == Reason.EXCHANGED ? " --trust " + target : "") + "'";
     }
 

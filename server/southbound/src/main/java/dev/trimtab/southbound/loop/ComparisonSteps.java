@@ -475,7 +475,7 @@ final class ComparisonSteps {
     private void judged(Hold.Judged judged) {
         next.changeHold(judged.hold());
         if (!judged.message().isEmpty()) {
-            next.status.held(new Unknown(next.hold.reason().orElseThrow().cause(), judged.message()));
+            next.status.held(new Unknown(next.hold.reason().orElseThrow().cause(), judged.message()), judged.advice());
         }
     }
 

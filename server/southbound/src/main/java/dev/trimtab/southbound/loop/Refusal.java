@@ -4,11 +4,13 @@ import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.southbound.apply.Evidence;
+import dev.trimtab.southbound.backend.Advice;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.plan.Goal;
 import dev.trimtab.southbound.state.StateReport;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +40,11 @@ public record Refusal(Goal goal, @Nullable Attempt attempt, BackendRefusedExcept
                 : Evidence.overwritten(attempt.plan()).stream()
                         .filter(node -> written.stream().anyMatch(place -> Nodes.overlap(place, node.parent())))
                         .toList();
+    }
+
+    /** What the backend itself has refused is tried again. */
+    Set<Advice> advice() {
+        return cause.advice().isEmpty() && attempt != null ? Set.of(Advice.WAIT) : cause.advice();
     }
 
     public String reason() {

@@ -9,6 +9,7 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.southbound.apply.Basis;
 import dev.trimtab.southbound.apply.Evidence;
+import dev.trimtab.southbound.backend.Advice;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.hold.DeviceRecognition;
@@ -414,9 +415,11 @@ final class RoundSteps {
                 refuse(new Refusal(
                         goal,
                         attempt,
-                        new BackendRefusedException(
+                        BackendRefusedException.advising(
                                 "the device stopped answering after this change, and its timer took it back. Undo the change, or send it without a timer: 'trimtab drift "
-                                        + goal.to().target() + " --correct'")));
+                                        + goal.to().target() + " --correct'",
+                                Advice.UNDO,
+                                Advice.CORRECT)));
                 return;
             }
             deadline = goal.now().plus(next.settings.requestTimeout().multipliedBy(4));

@@ -2,6 +2,7 @@ package dev.trimtab.southbound.loop;
 
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.backend.Advice;
 import dev.trimtab.southbound.observe.Observed;
 import dev.trimtab.southbound.state.ShownState;
 import dev.trimtab.southbound.state.Sync;
@@ -10,6 +11,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param isFailing whether the last request has failed. A retry, or a new connection, is no evidence that the backend works again
  * @param error the cause and the text of the last error
+ * @param ways the ways on that the last refusal or hold has named
  * @param progress the backend's last message on an unfinished change; empty if there is none
  * @param verdict the proof of all that the backend has, or why there is none. A comparison that begins later ends a doubt
  * @param doubts counts the reasons for doubt
@@ -30,6 +33,7 @@ public record Status(
         boolean isConnected,
         boolean isFailing,
         Observed.@Nullable Unknown error,
+        Set<Advice> ways,
         String progress,
         Revisions revisions,
         Verdict verdict,
@@ -45,6 +49,7 @@ public record Status(
             false,
             false,
             null,
+            Set.of(),
             "",
             new Revisions(null, Revision.NONE, null),
             new Verdict.Doubt(Verdict.NEW_SESSION),
@@ -119,6 +124,11 @@ public record Status(
             }
             case WAITING, REFUSED, UNREACHABLE -> worst.sync();
         };
+    }
+
+    /** What ends the present trouble. */
+    public Set<Advice> advice() {
+        return sync() == Sync.DRIFTED ? Set.of(Advice.ADOPT, Advice.CORRECT) : ways;
     }
 
     /** Whether the last comparison found differences. */

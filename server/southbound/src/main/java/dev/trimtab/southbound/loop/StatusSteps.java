@@ -2,6 +2,7 @@ package dev.trimtab.southbound.loop;
 
 import dev.trimtab.model.Revision;
 import dev.trimtab.southbound.apply.Basis;
+import dev.trimtab.southbound.backend.Advice;
 import dev.trimtab.southbound.backend.Authors;
 import dev.trimtab.southbound.drift.Drift;
 import dev.trimtab.southbound.loop.Status.Phase;
@@ -13,6 +14,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Makes the next {@link Status} in one step. */
@@ -27,6 +29,7 @@ final class StatusSteps {
     private boolean isConnected;
     private boolean isFailing;
     private @Nullable Unknown error;
+    private Set<Advice> ways;
     private String progress;
     private Status.Revisions revisions;
     private Verdict verdict;
@@ -44,6 +47,7 @@ final class StatusSteps {
         isConnected = status.isConnected();
         isFailing = status.isFailing();
         error = status.error();
+        ways = status.ways();
         progress = status.progress();
         revisions = status.revisions();
         verdict = status.verdict();
@@ -62,6 +66,7 @@ final class StatusSteps {
                 isConnected,
                 isFailing,
                 error,
+                phase == Phase.REFUSED || phase == Phase.HELD ? ways : Set.of(),
                 phase == Phase.PENDING ? progress : "",
                 revisions,
                 verdict,
@@ -118,6 +123,7 @@ final class StatusSteps {
     }
 
     void refused(Refusal refusal) {
+        ways = refusal.advice();
         Cause cause = Cause.of(refusal.cause().code());
         answered(
                 Phase.REFUSED,
@@ -143,7 +149,8 @@ final class StatusSteps {
         problem(reason);
     }
 
-    void held(Unknown why) {
+    void held(Unknown why, Set<Advice> advice) {
+        ways = advice;
         phase = Phase.HELD;
         isFailing = false;
         error = why;

@@ -6,6 +6,7 @@ import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
+import dev.trimtab.southbound.backend.Advice;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.diff.ChangedPaths;
@@ -113,12 +114,16 @@ final class GoneEntries {
 
     static BackendRefusedException refusal(List<Path> gone, TargetSnapshot configuration) {
         String drift = "'trimtab drift " + configuration.target();
-        return new BackendRefusedException("nothing is sent, since the device does not show "
-                + StateReport.listed(gone)
-                + ". Somebody has deleted that there, or access rules (NACM) hide it. Write it again with " + drift
-                + " --correct', or undo the transactions that write in that entry, and accept the deletion with "
-                + drift
-                + " --adopt'");
+        return BackendRefusedException.advising(
+                "nothing is sent, since the device does not show "
+                        + StateReport.listed(gone)
+                        + ". Somebody has deleted that there, or access rules (NACM) hide it. Write it again with "
+                        + drift
+                        + " --correct', or undo the transactions that write in that entry, and accept the deletion with "
+                        + drift
+                        + " --adopt'",
+                Advice.CORRECT,
+                Advice.UNDO);
     }
 
     /** Such an undo may end an outage. */

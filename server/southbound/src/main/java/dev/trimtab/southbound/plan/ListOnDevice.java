@@ -15,6 +15,7 @@ import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.model.Violation;
+import dev.trimtab.southbound.backend.Advice;
 import dev.trimtab.southbound.backend.BackendChange.Update;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
@@ -51,9 +52,10 @@ final class ListOnDevice {
     }
 
     static BackendRefusedException cannotMove(Path list, String reason) {
-        return new BackendRefusedException(
+        return BackendRefusedException.advising(
                 "the order of " + list + " cannot be changed: " + reason
-                        + ", so moving them could delete what others have configured. Undo this change, make it on the device, and import it");
+                        + ", so moving them could delete what others have configured. Undo this change, make it on the device, and import it",
+                Advice.UNDO);
     }
 
     /**
@@ -103,9 +105,10 @@ final class ListOnDevice {
     }
 
     private static BackendRefusedException cannotLeave(Path entry, String obstacle) {
-        return new BackendRefusedException(
+        return BackendRefusedException.advising(
                 entry + " cannot be deleted or moved: it could not return to its position before " + obstacle
-                        + ". Undo this change, make it on the device, and import it");
+                        + ". Undo this change, make it on the device, and import it",
+                Advice.UNDO);
     }
 
     boolean has(Path entry) {

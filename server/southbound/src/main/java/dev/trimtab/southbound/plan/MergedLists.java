@@ -15,6 +15,7 @@ import dev.trimtab.engine.tree.OptionalRestriction;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
+import dev.trimtab.southbound.backend.Advice;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.diff.LeafListValues;
 import dev.trimtab.southbound.diff.Nodes;
@@ -264,9 +265,10 @@ public final class MergedLists {
 
     private void requireUnchanged(Instance at, Route route) throws BackendRefusedException {
         if (!route.from().stream().allMatch(one -> ChangedNodes.agree(one, intended, at))) {
-            throw new BackendRefusedException(
+            throw BackendRefusedException.advising(
                     "the values of " + at.path()
-                            + " cannot be changed: the device does not tell which others it has. Nothing is sent, and it is tried again each minute");
+                            + " cannot be changed: the device does not tell which others it has. Nothing is sent, and it is tried again each minute",
+                    Advice.WAIT);
         }
     }
 

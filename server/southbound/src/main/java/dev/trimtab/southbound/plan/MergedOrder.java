@@ -3,6 +3,7 @@ package dev.trimtab.southbound.plan;
 import static java.util.Objects.requireNonNull;
 
 import dev.trimtab.claims.NodeKey;
+import dev.trimtab.southbound.backend.Advice;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.records.PriorPositions.Position;
 import java.util.ArrayList;
@@ -90,9 +91,10 @@ final class MergedOrder {
     }
 
     private BackendRefusedException noPosition(NodeKey entry, int other) {
-        return new BackendRefusedException(
+        return BackendRefusedException.advising(
                 entry + " cannot return to its position: an entry would end on the other side of "
                         + others.get(other)
-                        + ", which only the device has. Undo this change, move that entry on the device, or add the returning one there by hand");
+                        + ", which only the device has. Undo this change, move that entry on the device, or add the returning one there by hand",
+                Advice.UNDO);
     }
 }

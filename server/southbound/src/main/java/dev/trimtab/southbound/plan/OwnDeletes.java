@@ -8,6 +8,7 @@ import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.schema.SchemaNode.Kind;
 import dev.trimtab.model.Path;
+import dev.trimtab.southbound.backend.Advice;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.backend.LeftBehind;
@@ -130,10 +131,11 @@ public final class OwnDeletes {
             }
         }
         if (!rules.isEmpty()) {
-            throw new BackendRefusedException(
+            throw BackendRefusedException.advising(
                     "nothing is sent, since only a part of " + StateReport.listed(List.copyOf(rules))
                             + " could be deleted: the device has values of others there. Undo this change, import that with 'trimtab import "
-                            + intended.target() + " --path', and delete it then");
+                            + intended.target() + " --path', and delete it then",
+                    Advice.UNDO);
         }
     }
 

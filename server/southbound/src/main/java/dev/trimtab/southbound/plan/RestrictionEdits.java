@@ -4,6 +4,7 @@ import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.tree.OptionalRestriction;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
+import dev.trimtab.southbound.backend.Advice;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.observe.PresentTree;
 import dev.trimtab.southbound.records.LoggedChange;
@@ -75,8 +76,10 @@ final class RestrictionEdits {
                         ? Optional.of(OptionalRestriction.ENDED).filter(_ -> !result.isEmpty())
                         : restriction.objection(start, result);
         if (objection.isPresent()) {
-            throw new BackendRefusedException("nothing is sent, since at the device "
-                    + objection.get().at(restriction.list().path()) + undoAdvice());
+            throw BackendRefusedException.advising(
+                    "nothing is sent, since at the device "
+                            + objection.get().at(restriction.list().path()) + undoAdvice(),
+                    Advice.UNDO);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.check;
 
+import dev.trimtab.southbound.backend.Advice;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -14,11 +15,6 @@ import org.jspecify.annotations.Nullable;
  * docs/contributing/delivery-check.md has the rules, whose numbers begin each verdict. Not thread-safe.
  */
 public final class Judge {
-    /** The refusals that a retry ends, or turns into one with advice. */
-    private static final String RETRIED = ".*(is locked|mandatory leaf|tried again).*";
-
-    private static final String LATE_SET = "an earlier Set got no answer";
-
     private final Setting setting;
 
     /** By the numbers of the transactions: the imports and their undos. */
@@ -142,7 +138,7 @@ public final class Judge {
                 "7 a device gets what was meant for another",
                 String.valueOf(other));
         require(
-                (other != null) == scene.state().message().matches("held since.*another (target's )?device.*"),
+                (other != null) == scene.state().isAnother(),
                 "7 a device is taken for the wrong one",
                 scene.state().toString());
     }
@@ -185,7 +181,7 @@ public final class Judge {
     }
 
     private void noteUnrestored(Told told, Scene after) {
-        if (!after.state().message().startsWith(LATE_SET)) {
+        if (!after.state().awaitsLateSet()) {
             unrestored.clear();
         } else if (fault == Step.Kind.REFUSAL) {
             told.from(Statement.Source.PREVIEW).forEach(unrestored::add);
@@ -211,13 +207,11 @@ public final class Judge {
             }
             require(device.hasOrderOf(configuration), "5 in-sync, but the order differs", device.rules());
         }
-        String message = scene.state().message();
         require(
                 !scene.state().sync().equals("refused")
-                        || message.matches(RETRIED)
-                        || message.matches("(?s).*(ndo|--correct).*"),
+                        || !scene.state().advice().isEmpty(),
                 "6 a refusal without advice",
-                message);
+                scene.state());
     }
 
     static void require(boolean holds, String rule, Object detail) {
@@ -327,39 +321,36 @@ public final class Judge {
                         || 2 * lost <= had.nodes().size(),
                 "6 a correction deletes most of the device",
                 has.toString());
-        String advice = before.state().message();
+        Set<Advice> advice = before.state().advice();
         boolean isAdvised = switch (step.kind()) {
-            case CORRECT, FORCE -> advice.contains("--correct");
-            case ADOPT ->
-                advice.contains("--adopt")
-                        && told.preview().isEmpty()
-                        && !before.state().sync().equals("refused");
+            case CORRECT, FORCE -> advice.contains(Advice.CORRECT);
+            case ADOPT -> advice.contains(Advice.ADOPT) && told.preview().isEmpty();
             case UNDO ->
-                advice.contains("ndo")
+                advice.contains(Advice.UNDO)
                         && transactions().size() == 2
                         && transactions().getLast().undone()
                                 == transactions().getFirst().number();
-            case IMPORT -> advice.contains("trimtab import");
-            case TIMER -> advice.matches(RETRIED);
+            case IMPORT -> advice.contains(Advice.IMPORT);
+            case TIMER -> advice.contains(Advice.WAIT);
             default -> false;
         };
         if (!isAdvised || fault != null) {
             return;
         }
-        boolean hasMoreAdvice =
-                told.status().equals(Told.DENIED) && told.message().contains("--");
+        // A correction is denied only if it deletes most of the device, and a forced one is not.
+        boolean hasMoreAdvice = told.status().equals(Told.DENIED) && step.kind() == Step.Kind.CORRECT;
         String sync = after.state().sync();
         boolean isOver = (step.kind() == Step.Kind.UNDO || step.kind() == Step.Kind.TIMER)
-                ? !sync.equals("refused") || !after.state().message().equals(advice)
+                ? !sync.equals("refused") || !after.state().equals(before.state())
                 : sync.equals("in-sync")
                         || sync.equals("pending")
-                        || after.state().message().startsWith(LATE_SET);
+                        || after.state().awaitsLateSet();
         // No adoption takes a hash, and the next one says so.
         boolean lacksOnlyPasswords = step.kind() == Step.Kind.ADOPT
                 && round.wanted().differences(has).stream().allMatch(node -> node.endsWith("/password"));
         require(
                 isOver || hasMoreAdvice || lacksOnlyPasswords,
                 "6 the advice does not help",
-                advice + " -> " + after.state());
+                before.state() + " -> " + after.state());
     }
 }

@@ -27,6 +27,7 @@ import dev.trimtab.southbound.observe.ImportPlan;
 import dev.trimtab.southbound.observe.MissingNodes;
 import dev.trimtab.southbound.observe.Observed;
 import dev.trimtab.southbound.plan.DevicePlanner;
+import dev.trimtab.southbound.state.Cause;
 import dev.trimtab.southbound.state.Sync;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -390,7 +391,10 @@ final class SimulatedServer {
         Observed.Unknown error = status.error();
         return new Told.State(
                 status.sync().word(),
-                status.sync() == Sync.DRIFTED ? "--adopt or --correct" : error == null ? "" : error.reason());
+                status.sync() == Sync.DRIFTED ? "--adopt or --correct" : error == null ? "" : error.reason(),
+                status.advice(),
+                status.sync() == Sync.NOT_VERIFIED && status.awaitsLateSet(),
+                status.sync() == Sync.HELD && error != null && error.cause() == Cause.ANOTHER);
     }
 
     private boolean isHeld() {

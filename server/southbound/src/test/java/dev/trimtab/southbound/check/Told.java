@@ -1,6 +1,8 @@
 package dev.trimtab.southbound.check;
 
+import dev.trimtab.southbound.backend.Advice;
 import java.util.List;
+import java.util.Set;
 
 /**
  * All that a user is told about one step.
@@ -17,8 +19,22 @@ public record Told(String preview, boolean foreseesRefusal, String status, Strin
     /** The preview of a change at a device that is held, or cannot be read. */
     static final String UNSEEN = "unknown";
 
-    /** A target's state and its message, after {@code trimtab drift}. */
-    public record State(String sync, String message) {
+    /**
+     * A target's state after {@code trimtab drift}.
+     *
+     * @param message for people. The judge only notices whether it has changed
+     * @param isAnother whether the target is held because another device answers
+     */
+    public record State(String sync, String message, Set<Advice> advice, boolean awaitsLateSet, boolean isAnother) {
+        State(String sync, String message) {
+            this(sync, message, Set.of(), false, false);
+        }
+
+        @Override
+        public String toString() {
+            return "State[sync=" + sync + ", message=" + message + "]";
+        }
+
         /** Whether nothing waits, and nothing is held. */
         boolean isSettled() {
             return sync.equals("in-sync") || sync.equals("drifted");
