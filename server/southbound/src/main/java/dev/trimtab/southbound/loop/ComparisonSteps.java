@@ -532,8 +532,12 @@ final class ComparisonSteps {
         next.status.unverified(why);
     }
 
+    /** A device may refuse one read because it is busy. An adapter that cannot compare its systems never can. */
     private void unknown(Unknown why) {
-        if (why.cause() == Cause.NO_ANSWER || why.cause() == Cause.UNCOMPARED) {
+        boolean mayPass = why.cause() == Cause.UNREADABLE
+                && next.rounds.isDevice()
+                && next.policy().readsBack();
+        if (mayPass || why.cause() == Cause.NO_ANSWER || why.cause() == Cause.UNCOMPARED) {
             retry(why.reason());
         } else {
             skip(why.reason(), interval());

@@ -139,6 +139,18 @@ class BackendLoopTest {
     }
 
     @Test
+    void comparisonThatADeviceHasRefusedIsRepeatedBeforeItsInterval() {
+        confirm(write());
+        step(new Event.Polled(snapshot(2), Instant.EPOCH, Traits.DEVICE, false, null));
+        step(new Event.ComparisonBegun(snapshot(2), 1));
+
+        step(new Event.Compared(
+                snapshot(2), Event.Check.of(Observed.Unknown.of(new BackendRefusedException("busy"))), Traits.DEVICE));
+
+        assertThat(commands).contains(new Command.StartTimer(Command.Timer.CHECK, Duration.ofSeconds(2), true));
+    }
+
+    @Test
     void noProofOutlastsItsSession() {
         confirm(write());
         compare();

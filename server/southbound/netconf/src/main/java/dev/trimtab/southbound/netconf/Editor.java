@@ -2,6 +2,7 @@ package dev.trimtab.southbound.netconf;
 
 import dev.trimtab.core.target.NetconfSettings;
 import dev.trimtab.southbound.backend.Backend;
+import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.netconf.data.EditPlan;
 import dev.trimtab.southbound.netconf.data.EditStyle;
 import dev.trimtab.southbound.netconf.data.SubtreeFilter;
@@ -42,10 +43,17 @@ final class Editor {
                 Duration.ZERO);
     }
 
-    /** Reads the places of a change, if the plan needs them. */
-    EditPlan.Edits write(XmlData codec, EditPlan plan) throws IOException, RpcException {
+    /** Reads the places of a change, if the plan needs them. A device that refuses that read has not refused the change. */
+    EditPlan.Edits write(XmlData codec, EditPlan plan) throws IOException, BackendUnavailableException {
         SubtreeFilter filter = plan.filter(style).orElse(null);
-        return plan.edits(filter == null ? null : session.running(filter.xml(codec)), style);
+        try {
+            return plan.edits(filter == null ? null : session.running(filter.xml(codec)), style);
+        } catch (RpcException e) {
+            throw BackendUnavailableException.unread(
+                    "the change waits until the device can be read (" + e.getMessage()
+                            + "). Check the rights of the server's account, or undo the change",
+                    true);
+        }
     }
 
     void sendToCandidate(EditPlan.Edits edits) throws IOException, RpcException {

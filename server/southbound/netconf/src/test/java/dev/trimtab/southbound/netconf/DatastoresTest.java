@@ -56,6 +56,23 @@ class DatastoresTest {
         assertThat(device.operations()).containsExactly("lock", "edit-config", "validate", "discard-changes", "unlock");
     }
 
+    @Test
+    void changeWaitsIfTheReadBeforeItsEditFails() throws Exception {
+        device.answers(OK, error("operation-failed", ""), OK);
+        var datastores = new Datastores(
+                device.open(),
+                NetconfSettings.of("standard", _ -> Optional.empty()),
+                LEADER,
+                new LostSession.Earlier(List.of()));
+        var delete = new BackendChange(1, List.of(Path.parse("/name")), List.of(), List.of());
+
+        assertThatThrownBy(() -> datastores.change(EditsTest.CODEC, delete, null))
+                .isInstanceOfSatisfying(
+                        BackendUnavailableException.class,
+                        e -> assertThat(e.isUnread()).isTrue());
+        assertThat(device.operations()).containsExactly("lock", "get-config", "unlock");
+    }
+
     @ParameterizedTest
     @CsvSource({"data-missing, false", "access-denied, true"})
     void removalFromAnEntryThatIsNotShownFailsUnlessTheEntryIsMissing(String tag, boolean isRefused) throws Exception {
