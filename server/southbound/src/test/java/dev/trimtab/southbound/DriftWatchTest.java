@@ -294,9 +294,8 @@ class DriftWatchTest {
     void deviceThatComesBackEmptyIsDriftedAndItsConfigurationStays(String policy) throws InterruptedException {
         addTheDevice(policy);
 
-        backends.getLast().connect(0);
         backends.getLast().reset();
-        backends.getLast().connect(2);
+        backends.getLast().connect(2); // a device that is seen to be away gets its configuration again
 
         await().until(() -> sync().equals("\"drifted\""));
         assertThat(compare()).hasSize(3);
