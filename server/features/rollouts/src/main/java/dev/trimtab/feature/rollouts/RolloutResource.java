@@ -297,7 +297,7 @@ record RolloutResource(Rollouts rollouts, Orders orders, Undos undos, HealthChec
                         progress.rollout().map(one -> one.waves().size()).orElse(0))
                 .withEnded(instance.ended())
                 .withUndoes(nullIfEmpty(progress.undoes()))
-                .withPartial(!progress.undoes().isEmpty() && progress.hasUnreachedMembers() ? true : null)
+                .withPartial((!progress.undoes().isEmpty() && progress.hasUnreachedMembers()) ? true : null)
                 .withUndo(undos.isEmpty() ? null : dto(undos.getLast()))
                 .withTitle(progress.title())
                 .withComment(instance.state().input().path("comment").textValue())
