@@ -5,15 +5,19 @@ import dev.trimtab.core.admission.SnapshotChange;
 import dev.trimtab.core.admission.Verdict;
 import dev.trimtab.core.admission.Write;
 import dev.trimtab.core.authz.Check;
+import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.DestructiveEffect.Kind;
+import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.RecordChange;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Names the changes of SIM cards that need consent, and ends the report of a lost card that gets its service back. Source: ADR 178. */
 record CardEffects(LostReports lost) implements AdmissionCheck {
@@ -31,14 +35,24 @@ record CardEffects(LostReports lost) implements AdmissionCheck {
             if (!write.command().dryRun()
                     && knowsEffectsIn(part.change().model())
                     && part.migrated().isEmpty()) {
-                CardChange.of(new SnapshotChange(part.before(), part.after()), part.edits()).stream()
-                        .filter(CardChange::givesService)
-                        .forEach(card -> lost.ending(
-                                        target, card.after(), part.change().revision())
+                Lineage lineage = write.command().lineageAt(target);
+                boolean isAutomatic = write.source().is(Source.Trait.AUTOMATIC) || lineage.keepsDrift();
+                CardChange.of(new SnapshotChange(part.before(), part.after()), part.edits())
+                        .forEach(card -> report(target, card, part.change().revision(), lineage, isAutomatic)
                                 .ifPresent(records::add));
             }
         });
         return new Verdict.Allow(records.stream().distinct().toList());
+    }
+
+    private Optional<RecordChange> report(
+            TargetId target, CardChange card, Revision revision, Lineage lineage, boolean isAutomatic) {
+        if (!card.givesService()) {
+            return lost.reopening(target, card.after(), lineage.undone());
+        }
+        return isAutomatic
+                ? lost.overruled(target, card.after(), card.path())
+                : lost.ending(target, card.after(), revision);
     }
 
     @Override

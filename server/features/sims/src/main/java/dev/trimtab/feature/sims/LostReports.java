@@ -6,10 +6,12 @@ import dev.trimtab.core.log.RecordChange;
 import dev.trimtab.core.log.RecordStore;
 import dev.trimtab.core.log.Table;
 import dev.trimtab.core.read.DataNode;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -20,10 +22,15 @@ final class LostReports {
     /** @param endedAt the revision that has given the card its service back; 0 before that */
     record Report(String owner, String time, long endedAt) {}
 
+    /** A lost card to which an automatic undo has given service. */
+    record Resumed(String target, String card, String owner) {}
+
     private final Table<Report> table;
+    private final Table<Resumed> resumed;
 
     LostReports(RecordStore store) {
         table = new Table<>(store, "sims/lost/", Codec.json(new ObjectMapper(), Report.class));
+        resumed = new Table<>(store, "sims/resumed/", Codec.json(new ObjectMapper(), Resumed.class));
     }
 
     private static String id(TargetId target, DataNode card) {
@@ -58,5 +65,25 @@ final class LostReports {
                 .filter(row -> row.value().endedAt() == 0)
                 .map(row -> row.replacement(
                         new Report(row.value().owner(), row.value().time(), revision.value())));
+    }
+
+    /** Returns the record to commit with an automatic undo that gives a card service. An open report stays, and the card is suspended again. */
+    Optional<RecordChange> overruled(TargetId target, DataNode card, Path path) {
+        return table.get(id(target, card))
+                .filter(report -> report.endedAt() == 0)
+                .map(report ->
+                        resumed.change(id(target, card), new Resumed(target.value(), path.toString(), report.owner())));
+    }
+
+    List<Table.Row<Resumed>> resumed() {
+        return resumed.rows();
+    }
+
+    /** Returns the record to commit with an undo. The undo of the revision that has ended a report opens that report again. */
+    Optional<RecordChange> reopening(TargetId target, DataNode card, Revision undone) {
+        return table.find(id(target, card))
+                .filter(row -> row.value().endedAt() != 0 && row.value().endedAt() == undone.value())
+                .map(row -> row.replacement(
+                        new Report(row.value().owner(), row.value().time(), 0)));
     }
 }
