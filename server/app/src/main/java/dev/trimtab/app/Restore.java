@@ -52,7 +52,8 @@ final class Restore {
         return admitted.isEmpty()
                 ? "no account can sign in until the restore report is acknowledged. Run 'trimtab reset-password' now, to let an administrator in"
                 : "until the restore report is acknowledged, only these accounts can sign in: "
-                        + String.join(", ", admitted);
+                        + String.join(", ", admitted)
+                        + ". If the backup has no such account, run 'trimtab reset-password' to let an administrator in";
     }
 
     /** Notes the accounts for the first start of a data folder that was restored with a hold. Does nothing for any other folder. */

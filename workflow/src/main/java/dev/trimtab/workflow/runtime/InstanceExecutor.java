@@ -39,6 +39,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One instance, taken as far as it can go now. Used once, by one thread, while nobody else changes the instance. */
@@ -278,7 +279,8 @@ final class InstanceExecutor {
     }
 
     private interface Act {
-        @Nullable State get() throws ProblemException;
+        @Nullable
+        State get() throws ProblemException;
     }
 
     /** Pauses in place of a step for which whoever started the instance has lost the right. An undo was agreed with its change. */
@@ -477,8 +479,17 @@ final class InstanceExecutor {
         }
     }
 
-    /** A step has its own consent and that of the instance's starter. An undo that the workflow makes by itself never waits for consent. */
+    /**
+     * A step has its own consent and that of the instance's starter. An undo that the workflow makes by itself never waits for consent. A
+     * compensation that writes fixed values needs consent only to overrule what somebody has done since.
+     */
     private Command onTerms(Command command, StepFunction.Commit commit) {
+        Consent given = consent().and(Consent.parse(commit.change().allowEffects()));
+        if (state.undoing() && !commit.isUndo() && commit.change().undone() == 0) {
+            return command.allowing(given.and(Consent.of(Stream.of(DestructiveEffect.Kind.values())
+                    .filter(kind -> kind != DestructiveEffect.Kind.OVERWRITE && kind != DestructiveEffect.Kind.RESUME)
+                    .toArray(DestructiveEffect.Kind[]::new))));
+        }
         if (state.undoing() || (commit.isUndo() && commit.author() == null)) {
             // Nobody has previewed it, so it leaves the values that colleagues have set at a device since.
             return command.allowing(Consent.of(DestructiveEffect.Kind.values()))
@@ -486,7 +497,7 @@ final class InstanceExecutor {
                             command.lineages(),
                             one -> one.isUndo() && !one.keepsDrift() ? one.keepingDrift(command.source()) : one)));
         }
-        return command.allowing(consent().and(Consent.parse(commit.change().allowEffects())))
+        return command.allowing(given)
                 .withNoOverwrite(
                         kept.instance().cause().termsOrEarlier().noOverwrite() && !command.is(Source.Trait.AUTOMATIC));
     }

@@ -219,8 +219,11 @@ public final class Steering {
     private static void requireStatus(Instance instance, State.@Nullable Status wanted) {
         State.Status status = instance.state().status();
         if (status.isEnd() || (wanted != null && status != wanted)) {
-            throw new Failure.FailedPrecondition("instance " + instance.id() + " is "
-                            + status.name().toLowerCase(Locale.ROOT) + (wanted == null ? "" : ", not failed"))
+            throw new Failure.FailedPrecondition(
+                            "instance " + instance.id() + " is " + status.name().toLowerCase(Locale.ROOT)
+                                    + (wanted == null
+                                            ? ". To take back what it has changed, undo its transactions, which 'trimtab history' lists"
+                                            : ", not failed"))
                     .asException();
         }
     }

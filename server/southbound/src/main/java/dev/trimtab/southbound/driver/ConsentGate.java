@@ -4,8 +4,11 @@ import dev.trimtab.core.command.Consent;
 import dev.trimtab.core.command.ConsentRequiredException;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.core.target.catalog.TargetCatalog;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.tree.TreeEdits;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.Backend.SystemEffect;
 import dev.trimtab.southbound.backend.BackendRefusedException;
@@ -112,10 +115,26 @@ final class ConsentGate {
             }
             after = before;
         }
+        if (!lacking.isEmpty() && context.sent().confirmed().isEmpty()) {
+            Consent given = consentOfConnection();
+            lacking.removeIf(effect -> given.allows(effect.kind()));
+        }
         return lacking.stream()
                 .map(one -> new DestructiveEffect(
                         next.target(), context.id().name(), one.system(), one.kind(), one.path(), one.text()))
                 .toList();
+    }
+
+    /** The request that connects an adapter can allow the effects of its first delivery. */
+    private Consent consentOfConnection() {
+        Path entry = TargetCatalog.entry(context.id().target());
+        return context.log()
+                .before(TargetId.SYSTEM, Long.MAX_VALUE)
+                .limit(EXAMINED_MAX)
+                .filter(change -> change.edits().stream().anyMatch(edit -> Nodes.overlap(edit.path(), entry)))
+                .map(change -> change.lineage().consent())
+                .findFirst()
+                .orElse(Consent.NONE);
     }
 
     /** The configuration from which the changes lead to the next one. */

@@ -23,6 +23,10 @@ public record AlarmType(String name, String advice) {
     public static final AlarmType BACKEND_DRIFTED = new AlarmType(
             "backend-drifted",
             "Look at the differences. Adopt what the backend has, or correct it if the target is managed.");
+    /** A change has replaced a value that somebody had set at a device. */
+    public static final AlarmType VALUE_OVERWRITTEN = new AlarmType(
+            "value-overwritten",
+            "Ask whoever has set it. An undo of the transaction brings their value back; otherwise close this alarm, which clears after a day.");
     /** Of the instances of a workflow; the qualifier is the instance's id. */
     public static final AlarmType WORKFLOW_FAILED =
             new AlarmType("workflow-failed", "Retry or skip the step, or cancel the instance.");

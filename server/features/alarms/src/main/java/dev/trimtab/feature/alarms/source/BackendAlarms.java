@@ -51,9 +51,6 @@ public final class BackendAlarms implements AlarmSource {
     private static final AlarmType NOT_SAVED = new AlarmType(
             "backend-not-saved",
             "If somebody has edited the device, save it when their edit may stay. Otherwise check the login's rights and the device's storage; the server tries again every minute.");
-    private static final AlarmType OVERWRITTEN = new AlarmType(
-            "value-overwritten",
-            "Ask whoever has set it. An undo of the transaction brings their value back; otherwise close this alarm, which clears after a day.");
     private static final AlarmType BEHIND = new AlarmType("backend-behind", "Look at what the backend is waiting for.");
     private static final AlarmType LEFT_BEHIND = new AlarmType(
             "objects-left-behind",
@@ -119,7 +116,7 @@ public final class BackendAlarms implements AlarmSource {
                 NOT_VERIFIED,
                 UNREADABLE,
                 NOT_SAVED,
-                OVERWRITTEN,
+                AlarmType.VALUE_OVERWRITTEN,
                 BEHIND,
                 LEFT_BEHIND,
                 OF_ADAPTER);
@@ -347,7 +344,7 @@ public final class BackendAlarms implements AlarmSource {
         private void overwritten(DataNode notice) {
             String transaction = notice.text("transaction");
             findings.raise(new Finding(
-                            OVERWRITTEN.at(Resource.of(target), name + " " + transaction),
+                            AlarmType.VALUE_OVERWRITTEN.at(Resource.of(target), name + " " + transaction),
                             Severity.MINOR,
                             "Transaction " + transaction + " has overwritten what somebody had set at " + target + ": "
                                     + notice.text("text"))

@@ -181,7 +181,10 @@ public final class HealthReader {
     private void add(Faults.Found found) {
         for (Faults.Fault fault : found.faults()) {
             if (suspended.containsEntry(fault.target().value(), fault.path())
-                    || (fault.rule() == null && (sources.ownAlarms.contains(fault.name()) || isDriftOfDevice(fault)))) {
+                    || (fault.rule() == null
+                            && (sources.ownAlarms.contains(fault.name())
+                                    || isDriftOfDevice(fault)
+                                    || fault.name().equals(AlarmType.VALUE_OVERWRITTEN.name())))) {
                 continue;
             }
             Path rule = fault.rule();
