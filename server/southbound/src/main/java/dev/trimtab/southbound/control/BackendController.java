@@ -301,6 +301,10 @@ public final class BackendController implements Controller {
         return stream;
     }
 
+    public ChangeLog log() {
+        return shared.log();
+    }
+
     public BackendRecords records() {
         return new BackendRecords(shared.store(), id);
     }

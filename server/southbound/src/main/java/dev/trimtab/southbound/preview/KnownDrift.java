@@ -10,6 +10,7 @@ import dev.trimtab.southbound.control.BackendController;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.diff.UserOrder;
 import dev.trimtab.southbound.drift.Drift;
+import dev.trimtab.southbound.records.ChangeLog;
 import dev.trimtab.southbound.records.ManagementPolicy;
 import java.util.List;
 import java.util.Optional;
@@ -43,10 +44,24 @@ record KnownDrift(BackendController backend, Drift drift) {
                 .filter(edit -> !lineage.merged().contains(edit.path()))
                 .filter(edit -> edit.before() != null || !drift.hasLostMost()) // a reset is nobody's deletion
                 .flatMap(edit -> Nodes.instance(before.model(), edit.path())
-                        .filter(at -> !isNeverSent(edit, at) && overwrites(edit, at, before, after))
+                        .filter(at -> !isNeverSent(edit, at)
+                                && overwrites(edit, at, before, after)
+                                && !isOverwrittenAlready(at, before))
                         .map(at -> effect(edit, at, before))
                         .stream())
                 .toList();
+    }
+
+    /** The comparison that follows a change comes a moment later. Until then the drift still has the value that this change has replaced. */
+    private boolean isOverwrittenAlready(Instance at, TargetSnapshot before) {
+        ChangeLog log = backend.log();
+        return log.before(before.target(), before.transaction() + 1)
+                .takeWhile(change -> log.transaction(change.transaction())
+                        .filter(one -> one.time().isAfter(drift.checked()))
+                        .isPresent())
+                .filter(change -> !change.lineage().keepsDrift() && !change.isImportAt(backend.id()))
+                .anyMatch(change ->
+                        change.edits().stream().anyMatch(edit -> edit.path().equals(at.path())));
     }
 
     /** Delivery writes nothing into an entry that somebody has deleted at a device. */
