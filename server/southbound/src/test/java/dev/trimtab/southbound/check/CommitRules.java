@@ -37,10 +37,10 @@ record CommitRules(Set<String> nodes, Values committed, Step.@Nullable Kind deci
             for (String node : before.values().effective().differences(keeps)) {
                 boolean isNamed = now != null
                         && keeps.agrees(wanted, node)
-                        && (Stream.concat(
+                        && Stream.concat(
                                         told.from(Statement.Source.AUDIT).stream(),
                                         told.from(Statement.Source.RESULT).stream())
-                                .anyMatch(one -> one.covers(node) || Values.areRivals(node, one.place())));
+                                .anyMatch(one -> one.covers(node) || Values.areRivals(node, one.place()));
                 // A commit that had nothing to write has locked nothing, so its undo may meet a colleague's edit.
                 boolean isUndone = step.kind().isDecision()
                         && !before.isLocked()
