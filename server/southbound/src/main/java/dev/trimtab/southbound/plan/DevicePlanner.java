@@ -97,7 +97,7 @@ public record DevicePlanner(DeliveryState state, DeviceReads reads, long term) {
             try {
                 Plan plan = new DevicePlanner(state.keepingLate(_ -> false), reads, term)
                         .planFromSent(goal.withoutCorrection(), changes, claims, writesOldValues);
-                if (!plan.isWhole()) {
+                if (!plan.isWhole() || plan.change().isEmpty()) {
                     return plan;
                 }
             } catch (BackendRefusedException _) {
