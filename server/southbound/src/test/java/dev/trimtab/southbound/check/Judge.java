@@ -337,8 +337,9 @@ public final class Judge {
         if (!isAdvised || fault != null) {
             return;
         }
-        // A correction is denied only if it deletes most of the device, and a forced one is not.
-        boolean hasMoreAdvice = told.status().equals(Told.DENIED) && step.kind() == Step.Kind.CORRECT;
+        // A correction or an import is denied only if it deletes most of one side, and that refusal names the way on.
+        boolean hasMoreAdvice = told.status().equals(Told.DENIED)
+                && (step.kind() == Step.Kind.CORRECT || step.kind() == Step.Kind.IMPORT);
         String sync = after.state().sync();
         boolean isOver = (step.kind() == Step.Kind.UNDO || step.kind() == Step.Kind.TIMER)
                 ? !sync.equals("refused") || !after.state().equals(before.state())
