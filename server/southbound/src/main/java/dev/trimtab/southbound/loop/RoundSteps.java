@@ -128,10 +128,11 @@ final class RoundSteps {
         }
     }
 
-    /** A change is sent without the correction that a device has refused in a new session. A drift check follows it. */
+    /** A change is sent without the correction of a new session, if that was refused or waits for a read. A drift check follows it. */
     void committed() {
         boolean isUntouched = !known.hasFailed() && next.sent.unconfirmed().isEmpty();
-        if (known.hasRefused()
+        boolean awaitsRead = failures > 0 && next.sent.confirmed().isPresent();
+        if ((known.hasRefused() || awaitsRead)
                 && known.applied() == null
                 && isUntouched
                 && isDevice()
