@@ -43,7 +43,9 @@ enum Release {
     /** 0.8.0, likewise. */
     VERSION_0_8_0("2dab6fea", 9),
     /** On the way to 0.9.0. Its administrator has a standing consent. */
-    FORMAT_8("4e5a788b", 10);
+    FORMAT_8("4e5a788b", 10),
+    /** 0.9.0, which has format 8 too. */
+    VERSION_0_9_0("5ecdd47a", 11);
 
     private static final int BLOCK_BYTES = 1 << 16;
 
@@ -56,13 +58,12 @@ enum Release {
         this.number = number;
     }
 
-    /** The recordings from {@code first} on. Those whose format a later release has too are left to the thorough run. */
+    /** The recordings from {@code first} on. Those from between two releases are left to the thorough run, if a release has their format too. */
     static Stream<Release> since(Release first) {
         return Stream.of(values())
                 .filter(release -> release.compareTo(first) >= 0)
                 .filter(release -> Scale.isThorough()
-                        || !Set.of(FORMAT_4, FORMAT_6, FORMAT_7, VERSION_0_6_0, VERSION_0_7_0)
-                                .contains(release));
+                        || !Set.of(FORMAT_4, FORMAT_6, FORMAT_7, FORMAT_8).contains(release));
     }
 
     /** The host at which the recorded server calls its backends. */
