@@ -4,7 +4,7 @@
 
   <groupId>dev.trimtab</groupId>
   <artifactId>trimtab</artifactId>
-  <version>0.9.0</version>
+  <version>0.10.0</version>
   <packaging>pom</packaging>
   <name>Trimtab</name>
   <description>A model-driven runtime-control server</description>

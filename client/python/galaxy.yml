@@ -1,6 +1,6 @@
 namespace: trimtab
 name: control
-version: 0.9.0
+version: 0.10.0
 description: Changes, reads and lists the targets of a Trimtab server
 authors: [Trimtab contributors]
 license: [Apache-2.0]

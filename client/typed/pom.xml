@@ -5,7 +5,7 @@
   <!-- It has no parent, so that a copy builds the client of another model. See docs/how-to/generate-a-client.md. -->
   <groupId>dev.trimtab</groupId>
   <artifactId>trimtab-aether-client</artifactId>
-  <version>0.9.0</version>
+  <version>0.10.0</version>
 
   <properties>
     <client.document>${project.basedir}/../../docs/openapi/aether-2.1.json</client.document>

@@ -10,7 +10,7 @@
   <properties>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <trimtab.version>0.9.0</trimtab.version>
+    <trimtab.version>0.10.0</trimtab.version>
   </properties>
 
   <repositories>
