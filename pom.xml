@@ -115,17 +115,19 @@
     <kotlinx-immutable.version>0.5.2</kotlinx-immutable.version>
     <logback.version>1.6.10</logback.version>
     <netty.version>4.1.141.Final</netty.version>
-    <nimbus.version>10.11.2</nimbus.version>
+    <nimbus.version>11.0</nimbus.version>
     <zxcvbn.version>1.9.0</zxcvbn.version>
     <oidc-sdk.version>11.39.1</oidc-sdk.version>
-    <pcollections.version>5.0.0</pcollections.version>
+    <pcollections.version>6.0.0</pcollections.version>
     <opa-client.version>0.4.4</opa-client.version>
     <opentelemetry.version>1.69.1</opentelemetry.version>
     <palantir.version>2.103.0</palantir.version>
     <picocli.version>4.7.7</picocli.version>
     <prometheus.version>1.10.0</prometheus.version>
     <protobuf.version>4.37.1</protobuf.version>
-    <ratis.version>3.3.0</ratis.version>
+    <ratis.version>3.3.1</ratis.version>
+    <!-- See ADR 2. It only implements the API for metrics, which is the same in both releases. -->
+    <ratis-metrics.version>3.3.0</ratis-metrics.version>
     <angus-mail.version>2.0.5</angus-mail.version>
     <standardwebhooks.version>1.3.0</standardwebhooks.version>
     <commons-codec.version>1.23.0</commons-codec.version>
@@ -134,7 +136,7 @@
     <commons-lang3.version>3.22.0</commons-lang3.version>
     <fastcsv.version>4.4.1</fastcsv.version>
     <fastexcel.version>0.20.2</fastexcel.version>
-    <semver4j.version>6.0.0</semver4j.version>
+    <semver4j.version>6.2.0</semver4j.version>
     <slf4j.version>2.0.20</slf4j.version>
     <serverlessworkflow.version>7.13.4.Final</serverlessworkflow.version>
     <snakeyaml.version>2.7</snakeyaml.version>

@@ -42,8 +42,15 @@
     <dependency>
       <groupId>org.apache.ratis</groupId>
       <artifactId>ratis-metrics-default</artifactId>
-      <version>${ratis.version}</version>
+      <version>${ratis-metrics.version}</version>
       <scope>runtime</scope>
+      <exclusions>
+        <!-- ratis-server brings the same modules, in its own release. -->
+        <exclusion>
+          <groupId>org.apache.ratis</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.bouncycastle</groupId>

@@ -20,16 +20,16 @@ PYGNMI=0.8.15
 AIOSMTPD=1.4.6     # an SMTP server
 BUF=1.76.0
 REDOCLY=2.101.1
-OPENAPI_GENERATOR=7.27.0   # with it, what its clients are compiled with and need:
+OPENAPI_GENERATOR=7.29.0   # with it, what its clients are compiled with and need:
 TYPESCRIPT=7.1.2
 PYTHON_OF_CLIENTS='pydantic==2.14.4 python-dateutil==2.9.0.post0 urllib3==2.8.1 typing-extensions==4.16.0'
 JAVA_OF_CLIENTS='org.openapitools:jackson-databind-nullable:0.2.13 jakarta.annotation:jakarta.annotation-api:3.0.0'
 SCHEMATHESIS=4.32.5
 SHELLCHECK=0.11.0
 LEMMING=0.7.0-2    # a gNMI and gNOI device; after the dash is the revision of build-lemming.sh
-HELM=4.2.0         # also goes into the image
+HELM=4.3.3         # also goes into the image
 KUBERNETES=1.34.3  # with it, what the tests of lifecycle need:
-WITH_KUBERNETES="etcd=3.4.16 kubernetes-helm=$HELM crane=0.21.6 flux=2.8.8"
+WITH_KUBERNETES="etcd=3.4.16 crane=0.21.6 flux=2.8.8"
 RUNC=1.4.1         # with it, the rest of a node that runs pods; containerd and the CNI plugins are Debian's:
 WITH_RUNC="kubernetes-client=$KUBERNETES coredns=1.8.4"
 NETBOX=4.7.3
@@ -201,24 +201,24 @@ install_shellcheck() {
 
 # An API server with etcd and the controller manager, Helm, crane as a registry, and Flux's command line for its CRDs.
 install_kubernetes() {
-    need kubernetes micromamba || return 1
+    need kubernetes micromamba && install helm || return 1
     local program
     # shellcheck disable=SC2086 # a list
     logged micromamba create -y -p "$tools/kubernetes" -c conda-forge "kubernetes-server=$KUBERNETES" $WITH_KUBERNETES ||
         { cannot kubernetes "micromamba did not install it, see $log"; return 1; }
-    for program in kube-apiserver kube-controller-manager etcd helm crane flux; do
+    for program in kube-apiserver kube-controller-manager etcd crane flux; do
         ln -sfn "../kubernetes/bin/$program" "$tools/bin/$program"
     done
+    ln -sfn ../../bin/helm "$tools/kubernetes/bin/helm" # for the PATH of test/kubernetes/inside.sh
     runs kubernetes "$tools/bin/kube-apiserver" --version
 }
 
-install_helm() {
-    need helm micromamba || return 1
-    logged micromamba create -y -p "$tools/helm" -c conda-forge "kubernetes-helm=$HELM" ||
-        { cannot helm "micromamba did not install it, see $log"; return 1; }
-    ln -sfn ../helm/bin/helm "$tools/bin/helm"
-    runs helm "$tools/bin/helm" version
+# From its source, because conda-forge is releases behind.
+build_helm() {
+    GOFLAGS=-buildvcs=false GOBIN=$work CGO_ENABLED=0 \
+        logged go install -trimpath -ldflags "-s -w -X helm.sh/helm/v4/internal/version.version=v$HELM" "helm.sh/helm/v4/cmd/helm@v$HELM"
 }
+install_helm() { cached helm $HELM build_helm && runs helm "$tools/bin/helm" version; }
 
 install_mongod() {
     need mongod micromamba || return 1
