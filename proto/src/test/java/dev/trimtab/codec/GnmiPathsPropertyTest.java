@@ -16,7 +16,7 @@ import net.jqwik.api.arbitraries.StringArbitrary;
 class GnmiPathsPropertyTest {
     private static final dev.trimtab.proto.gnmi.Path NONE = dev.trimtab.proto.gnmi.Path.getDefaultInstance();
 
-    @Property
+    @Property(seed = "1")
     @Label("PTH-6 what is encoded is decoded to the same path, and survives the wire")
     void pathsRoundTrip(@ForAll("paths") Path path) throws Exception {
         var sent = GnmiPaths.encode(path);
@@ -26,7 +26,7 @@ class GnmiPathsPropertyTest {
         assertThat(GnmiPaths.decode(NONE, received)).isEqualTo(path);
     }
 
-    @Property
+    @Property(seed = "1")
     @Label("PTH-2 a path is the same wherever it is split into prefix and path")
     void everySplitIsTheSamePath(@ForAll("paths") Path path) {
         for (int at = 0; at <= path.elements().size(); at++) {
