@@ -983,6 +983,29 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-enforcer-plugin</artifactId>
           <version>3.8.0</version>
+          <!-- ./trimtab test dependencies checks these rules. -->
+          <configuration>
+            <rules>
+              <requireJavaVersion>
+                <version>[25,)</version>
+              </requireJavaVersion>
+              <requireMavenVersion>
+                <version>[3.10,)</version>
+              </requireMavenVersion>
+              <dependencyConvergence/>
+              <bannedDependencies>
+                <excludes>
+                  <exclude>log4j:log4j</exclude>
+                  <exclude>ch.qos.logback:*:(,1.5.25)</exclude>
+                  <exclude>com.github.ben-manes.caffeine:caffeine</exclude>
+                  <exclude>org.slf4j:slf4j-simple</exclude>
+                  <exclude>junit:junit:*:*:compile</exclude>
+                  <exclude>io.netty:*:(,4.1.136.Final]</exclude>
+                  <exclude>com.google.guava:guava:(,32]</exclude>
+                </excludes>
+              </bannedDependencies>
+            </rules>
+          </configuration>
         </plugin>
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
@@ -1115,60 +1138,6 @@
           <scope>test</scope>
         </dependency>
       </dependencies>
-    </profile>
-    <profile>
-      <!-- The format of the sources, and the rules for dependencies; ./trimtab test format runs it. -->
-      <id>format</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-enforcer-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>rules</id>
-                <goals>
-                  <goal>enforce</goal>
-                </goals>
-                <configuration>
-                  <rules>
-                    <requireJavaVersion>
-                      <version>[25,)</version>
-                    </requireJavaVersion>
-                    <requireMavenVersion>
-                      <version>[3.10,)</version>
-                    </requireMavenVersion>
-                    <dependencyConvergence/>
-                    <bannedDependencies>
-                      <excludes>
-                        <exclude>log4j:log4j</exclude>
-                        <exclude>ch.qos.logback:*:(,1.5.25)</exclude>
-                        <exclude>com.github.ben-manes.caffeine:caffeine</exclude>
-                        <exclude>org.slf4j:slf4j-simple</exclude>
-                        <exclude>junit:junit:*:*:compile</exclude>
-                        <exclude>io.netty:*:(,4.1.136.Final]</exclude>
-                        <exclude>com.google.guava:guava:(,32]</exclude>
-                      </excludes>
-                    </bannedDependencies>
-                  </rules>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>com.diffplug.spotless</groupId>
-            <artifactId>spotless-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <goals>
-                  <goal>check</goal>
-                </goals>
-                <phase>validate</phase>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
   </profiles>
 </project>

@@ -4,7 +4,7 @@
 #   portal/test/guides.sh [--record] [NAME...]
 #
 # A NAME is a page without its folder and ending. --record writes the output into the pages, and takes the pictures.
-# It needs a build, and Chromium on PATH or in CHROMIUM. TRIMTAB names another launcher. GUIDES_TURN=2/3 runs the second third of the pages.
+# It needs a build, and Chromium on PATH or in CHROMIUM. TRIMTAB names another launcher.
 set -euo pipefail
 cd "$(dirname "$(readlink -f "$0")")/.."
 ./build.sh --libraries >/dev/null

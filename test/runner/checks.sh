@@ -17,9 +17,23 @@ run_check() {
     check_with "${check_needs[index]}" "$1" eval "${check_command[index]}"
 }
 
+enqueue_checks() {
+    local name
+    for name in "$@"; do
+        enqueue run_check "$name"
+    done
+}
+
+# Runs the checks $@ one after the other, until one fails.
+run_in_turn() {
+    local name
+    for name in "$@"; do
+        run_check "$name" || return
+    done
+}
+
 define_check programs "installs other people's programs into .tools" '' install_programs
 define_check quick-starts "prepares the JVMs' caches" '' refresh_server_cache
-define_check typed-client 'builds the typed Java client' '' 'distribution/clients.sh target/client typed'
 define_check portal 'the unit tests of the portal' '' portal/test/unit.sh
 define_check demo "the demo's stages" '' 'short_lived ./trimtab demo --check'
 define_check cluster-demo 'the demo of a cluster' '' 'short_lived ./trimtab demo --nodes 3 --check'
@@ -29,9 +43,13 @@ define_check browser-journeys 'the long journeys of "browser"' .tools/bin/chromi
 define_check browser-pages 'the rest of "browser"' .tools/bin/chromium "portal/test/browser.sh --except $journeys"
 define_check browser-short 'the part of "browser" that signs in, edits and commits' .tools/bin/chromium 'portal/test/browser.sh portal'
 define_check guides 'the commands and portal steps of the tutorials and how-to guides' .tools/bin/chromium portal/test/guides.sh
-define_check lint-java 'Error Prone and NullAway on the main sources' '' 'test/lint/java main'
-define_check lint-java-tests 'the same on the tests' '' 'test/lint/java test'
-define_check format 'Spotless, and the rules for dependencies' '' check_format
+define_check format 'Spotless on the changed Java files' git 'since_release test/lint/run java'
+define_check format-all 'the same on all of them' '' 'test/lint/run java'
+define_check lint-java 'Error Prone and NullAway on the changed main sources' git 'since_release test/lint/java main'
+define_check lint-java-tests 'the same on the changed tests' git 'since_release test/lint/java test'
+define_check lint-all-java 'the same on all main sources' '' 'test/lint/java main'
+define_check lint-all-java-tests 'the same on all tests' '' 'test/lint/java test'
+define_check dependencies 'the rules for dependencies' '' './mvnw -B -ntp -q --fail-at-end enforcer:enforce'
 define_check lint-javascript 'ESLint and Prettier' node 'test/lint/run javascript'
 define_check lint-shell ShellCheck .tools/bin/shellcheck 'test/lint/run shell'
 define_check lint-portable "the README's commands need only Bash 3.2 and BSD's tools" '' test/lint/portable
@@ -63,7 +81,14 @@ install_programs() { test/tools/install.sh ${CI:+--require} "${programs[@]}"; }
 # Runs $@ with the options of Java that make a short process cheaper.
 short_lived() { TRIMTAB_JAVA_OPTIONS="${TRIMTAB_JAVA_OPTIONS:-} $(grep '^-' test/runner/short-lived.options | tr '\n' ' ')" "$@"; }
 
-check_format() { ./mvnw -B -ntp -q -Pformat "-Dformat.since=${LINT_SINCE:-NONE}" --fail-at-end validate; }
+# Has the linter $@ read only the files that differ from the newest release.
+since_release() {
+    local release
+    release=$(<test/compatibility/newest-release)
+    git cat-file -e "$release^{commit}" ||
+        fail "the changed files are unknown, because this checkout lacks the commit of the newest release; run: git fetch origin $release"
+    LINT_SINCE=$release "$@"
+}
 
 check_archive_start() (
     # shellcheck source=/dev/null # its variables stay in this subshell
@@ -81,10 +106,7 @@ test_example_services() {
 # What needs public models is skipped without them, and the table must stay the same: most machines do not have them.
 check_conformance_table() {
     local results=("$logs") logs=$logs/without-models java_options=("-Dtrimtab.corpora=$home/target/absent") module
-    case $mode in
-        rest) results+=(target/test-logs/usual) ;;
-        named) results=(target/test-logs/all) ;;
-    esac
+    [ "$mode" != named ] || results=(target/test-logs/all)
     test/tools/conformance --check "${results[@]}" && mkdir -p "$logs" || return
     for module in $(modules_with '@Tag\("corpora"\)'); do
         test_module "$module" "$module" 'corpora & !thorough' || return

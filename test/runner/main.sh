@@ -9,8 +9,10 @@
 . "$home/test/runner/modules.sh"
 # shellcheck source=test/runner/checks.sh
 . "$home/test/runner/checks.sh"
-# shellcheck source=test/runner/suites.sh
-. "$home/test/runner/suites.sh"
+# shellcheck source=test/runner/usual.sh
+. "$home/test/runner/usual.sh"
+# shellcheck source=test/runner/gate.sh
+. "$home/test/runner/gate.sh"
 # shellcheck source=test/runner/parts.sh
 . "$home/test/runner/parts.sh"
 # shellcheck source=test/runner/named.sh
@@ -19,45 +21,46 @@
 test_usage() {
     local index
     cat <<'EOF'
-Usage: trimtab test [--quick | --all | --rest | --thorough] [NAME...] [-DPROPERTY=VALUE...]
+Usage: trimtab test [NAME...] [-DPROPERTY=VALUE...]
+       trimtab test --quick | --style | --structure | --essential
+       trimtab test --all [PART...]
+       trimtab test --thorough [PART | NAME]...
 
 Runs each module's cheaper tests, the demo and one kill of a server. The last line counts them.
   --quick      Leaves out the demo, the kill and other slow tests.
-  --all        Adds costly tests, the linters, other people's programs, the browser, the packages, earlier
-               releases, and the kills and faults of servers and clusters.
-  --rest       Runs only what --all adds, after a run without options.
-  --turn HASH  With --all or --rest: of the slowest parts, runs those whose turn it is at this commit.
-               The Java linters then read only the files that have changed since the newest release.
-  --thorough   Uses large counts, and programs that take minutes to install.
+  --style      Checks the format of the changed Java files, and lints the scripts. Run it before each commit.
+  --structure  Builds, tests the architecture, and lints the changed Java files.
+  --essential  Runs the costly tests that every commit has to pass.
+  --all        Runs every test and check, or those of the named parts.
+  --thorough   Does the same with large counts, and with programs that take minutes to install.
   -D...        Goes to the JVMs of the tests, as do -X..., -agentlib:... and -javaagent:...
+
+CI runs --style, --structure, the command without options and --essential, in that order. So does .ci/run.
+A file counts as changed if it differs from the newest release.
 
 A NAME runs just that: a module (server/core, or core), a class (SetTest), a method (SetTest#name), or a check:
 EOF
     for index in "${!checks[@]}"; do
-        printf '  %-18s %s\n' "${checks[index]}" "${check_about[index]}"
+        printf '  %-23s %s\n' "${checks[index]}" "${check_about[index]}"
     done
-    printf '\nAfter --thorough, a NAME can also be one of its parts. Without a name, all of them run:\n'
+    printf '\nThe parts of --all and --thorough:\n'
     for index in "${!parts[@]}"; do
-        printf '  %-18s %s\n' "${parts[index]}" "${part_about[index]}"
+        [ "$index" -ne ${#common_parts[@]} ] || printf '\nOnly --thorough has these parts:\n'
+        printf '  %-23s %s\n' "${parts[index]}" "${part_about[index]}"
     done
 }
 
 wrong_test() { wrong_use "$1; see ./trimtab test --help"; }
 
-# Sets mode, names, turn, java_options, and repeat: the command that runs a test with the same options.
+# Sets mode, names, java_options, and repeat: the command that runs a test with the same options.
 parse_test_arguments() {
-    mode=usual names=() turn="" java_options=() repeat='./trimtab test'
+    mode=usual names=() java_options=() repeat='./trimtab test'
     while [ $# -gt 0 ]; do
         case $1 in
             -h | --help) test_usage; exit ;;
-            --quick | --all | --rest | --thorough)
+            --quick | --style | --structure | --essential | --all | --thorough)
                 [ "$mode" = usual ] || wrong_test "--$mode and $1 exclude each other"
                 mode=${1#--}
-                ;;
-            --turn)
-                [[ ${2:-} =~ ^[0-9a-f]+$ ]] || wrong_test '--turn takes the hash of a commit'
-                turn=$((16#${2:0:8} % turns + 1))
-                shift
                 ;;
             -D?* | -X?* | -agentlib:* | -javaagent:*) java_options+=("$1") ;;
             -* | '') wrong_test "test has no option '$1'" ;;
@@ -65,33 +68,17 @@ parse_test_arguments() {
         esac
         shift
     done
-    [[ -z $turn || $mode = all || $mode = rest ]] || wrong_test '--turn needs --all or --rest'
-    [[ ${#names[@]} -eq 0 || $mode = usual || $mode = thorough ]] || wrong_test "--$mode takes no names, such as '${names[0]}'"
-    [[ $mode != rest || -d target/test-logs/usual ]] || wrong_test '--rest follows a run without options, and there was none'
-    [[ ${#names[@]} -eq 0 || $mode = thorough ]] || mode=named
+    [ ${#names[@]} -eq 0 ] || is_one_of "$mode" usual all thorough || wrong_test "--$mode takes no names, such as '${names[0]}'"
+    [[ ${#names[@]} -eq 0 || $mode != usual ]] || mode=named
     [ "$mode" != thorough ] || repeat+=' --thorough'
     [ ${#java_options[@]} -eq 0 ] || repeat+=$(printf ' %q' "${java_options[@]}")
-    # Random faults are the same in each run of a commit. An option of the user comes later, and wins.
-    local commit
-    commit=$(git rev-parse HEAD 2>/dev/null) || commit=1
-    java_options=("-Dtrimtab.faults.seed=$((16#${commit:0:8}))" "${java_options[@]}")
-}
-
-run_thorough() {
-    export THOROUGH=1
-    java_options=(-Dtrimtab.scale=1 -Djunit.jupiter.execution.timeout.default=1d -Dtrimtab.watchdog=P1D "${java_options[@]}")
-    if [ ${#names[@]} -gt 0 ]; then
-        run_named "${names[@]}"
-    else
-        run_named "${parts[@]}"
-        run_check conformance-table
-    fi
 }
 
 print_estimate() {
     case $mode in
         quick | usual) echo 'After the build, this takes up to 15 minutes on two slow cores.' ;;
-        all | rest) echo 'This takes one to two hours on two cores.' ;;
+        essential) echo 'After the build, this takes up to 30 minutes on two slow cores.' ;;
+        all) echo 'Each part takes up to 25 minutes on two cores, and all of them one to two hours.' ;;
         thorough) echo 'Each part takes up to 30 minutes on two cores.' ;;
     esac
 }
@@ -100,8 +87,10 @@ run_mode() {
     case $mode in
         quick) run_quick ;;
         usual) run_usual ;;
-        all) run_usual; run_rest ;;
-        rest) run_rest ;;
+        style) run_style ;;
+        structure) run_structure ;;
+        essential) run_essential ;;
+        all) run_all ;;
         thorough) run_thorough ;;
         named) run_named "${names[@]}" ;;
     esac

@@ -4,7 +4,6 @@
 # Tag expressions of JUnit; docs/contributing/run-the-tests.md says what the tags mean.
 usual_tests='!(integration | rare | corpora | thorough)'
 quick_tests="!slow & $usual_tests"
-other_tests='(integration | rare | corpora) & !thorough'
 any_tests='any() | none()'
 
 # The modules that have tests. The longest come first, so that the short ones fill the end of a run.
@@ -87,11 +86,11 @@ test_module() {
     [ "$outcome" = ok ]
 }
 
-# test_with_option OPTION NAME MODULE TAGS [PATTERN...]: the same with one more option of Java.
-test_with_option() {
-    local all=("${java_options[@]}" "$1") repeat="$repeat $1"
+# with_option OPTION COMMAND...: the command's tests get one more option of Java.
+with_option() {
+    local all=("${java_options[@]}" "$1") repeat="$repeat $(printf %q "$1")"
     local java_options=("${all[@]}")
-    test_module "${@:2}"
+    "${@:2}"
 }
 
 # Fails if the results of the JVMs whose names begin with $1 have no test: a name is misspelt, or a pattern is outdated.

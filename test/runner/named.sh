@@ -13,7 +13,7 @@ index_of() {
 
 is_one_of() { index_of "$@" >/dev/null; }
 
-is_part() { [ "$mode" = thorough ] && is_one_of "$1" "${parts[@]}"; }
+is_part() { [ "$mode" != named ] && is_one_of "$1" "${parts[@]}"; }
 
 is_check() { is_one_of "$1" "${checks[@]}"; }
 
@@ -35,6 +35,7 @@ modules_of() {
 require_names() {
     local name
     for name in "$@"; do
+        [ "$mode" != all ] || is_one_of "$name" "${common_parts[@]}" || wrong_test "--all has no part '$name'; its parts are: ${common_parts[*]}"
         is_part "$name" || is_check "$name" || [ -n "$(modules_of "$name")" ] ||
             wrong_test "'$name' is no module with tests, no test class and no check"
     done
@@ -64,19 +65,16 @@ run_module_or_class() {
 }
 
 run_named() {
-    local name index needs_programs=""
+    local name chosen=()
     for name in "$@"; do
-        is_part "$name" || continue
-        needs_programs=yes
-        index=$(index_of "$name" "${parts[@]}")
-        [ -z "${part_programs[index]}" ] || programs+=("${part_programs[index]}")
+        ! is_part "$name" || chosen+=("$name")
     done
-    [ -z "$needs_programs" ] || prepare_integration
+    [ ${#chosen[@]} -eq 0 ] || prepare_parts "${chosen[@]}"
     for name in "$@"; do
         if is_part "$name"; then
-            run_part "$name"
+            run_parts "$name"
         elif is_check "$name"; then
-            is_one_of "$name" format programs manual lint-{javascript,shell,portable,python} || build
+            is_one_of "$name" format{,-all} dependencies programs manual lint-{javascript,shell,portable,python} || build
             run_check "$name"
         else
             run_module_or_class "$name"

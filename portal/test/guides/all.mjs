@@ -12,7 +12,6 @@ import { Reader } from './reader.mjs';
 const words = (process.env.GUIDES ?? '').split(' ').filter(Boolean);
 const isRecording = words.includes('--record');
 const named = words.filter(word => word !== '--record');
-const [turn, turns] = (process.env.GUIDES_TURN ?? '1/1').split('/').map(Number);
 const patience = Number(process.env.PATIENCE ?? (isRecording ? 10_000 : 120_000));
 
 const guides = globSync(join(home, 'docs/{tutorials,how-to}/*.md'))
@@ -25,8 +24,7 @@ for (const name of named)
     guides.some(guide => guide.name === name),
     `No guide with a console block or a picture is named ${name}.`,
   );
-for (const guide of guides.filter(({ name }, index) => (named.length ? named.includes(name) : index % turns === turn - 1)))
-  test(guide.name, () => follow(guide));
+for (const guide of guides.filter(({ name }) => !named.length || named.includes(name))) test(guide.name, () => follow(guide));
 
 async function follow({ file, name, markdown }) {
   await using reader = new Reader();

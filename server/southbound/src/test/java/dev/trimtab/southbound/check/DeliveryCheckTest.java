@@ -15,6 +15,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DeliveryCheckTest {
     @Test
     @Tag("rare")
+    void everySequenceOfThreeStepsKeepsTheRules() {
+        assertThat(check(3, true)).isGreaterThan(10_000);
+    }
+
+    @Test
+    @Tag("rare")
     void everySequenceOfFourStepsKeepsTheRules() {
         assertThat(check(Integer.getInteger("trimtab.check.length", 4))).isGreaterThan(100_000);
     }
@@ -418,8 +424,11 @@ class DeliveryCheckTest {
 
     /** Returns the number of sequences. */
     static long check(int length) {
+        return check(length, Boolean.getBoolean("trimtab.check.both"));
+    }
+
+    private static long check(int length, boolean isBoth) {
         Pattern wanted = Pattern.compile(System.getProperty("trimtab.check.only", ""));
-        Pattern longest = Pattern.compile(System.getProperty("trimtab.check.longest", ""));
         List<String> stories = new ArrayList<>();
         long sequences = 0;
         long executed = 0;
@@ -428,9 +437,7 @@ class DeliveryCheckTest {
                 for (Setting setting : List.of(netconf, netconf.overGnmi())) {
                     if (wanted.matcher(shape + " " + setting).find()) {
                         var explorer = new Explorer(shape, setting);
-                        boolean isLong = hasTurn(shape, setting)
-                                && longest.matcher(setting.toString()).find();
-                        explorer.explore(isLong ? length : length - 1);
+                        explorer.explore(isBoth || hasFullLength(shape, setting) ? length : length - 1);
                         System.err.printf("%s %s: %d sequences%n", shape, setting, explorer.sequences);
                         List<String> found = explorer.findings.values().stream()
                                 .map(explorer::story)
@@ -452,10 +459,8 @@ class DeliveryCheckTest {
 
     /** The two kinds of reads share the longest sequences, so that each shape has them with both, under different policies. */
     @SuppressWarnings("EnumOrdinal") // any even split will do
-    private static boolean hasTurn(Shape shape, Setting setting) {
-        return Boolean.getBoolean("trimtab.check.both")
-                || setting.readsExactly()
-                        == ((shape.ordinal() + setting.policy().ordinal()) % 2 == 0);
+    private static boolean hasFullLength(Shape shape, Setting setting) {
+        return setting.readsExactly() == ((shape.ordinal() + setting.policy().ordinal()) % 2 == 0);
     }
 
     private static String story(Shape shape, String steps) {
