@@ -20,7 +20,7 @@ PYGNMI=0.8.15
 AIOSMTPD=1.4.6     # an SMTP server
 BUF=1.76.0
 REDOCLY=2.101.1
-OPENAPI_GENERATOR=7.29.0   # with it, what its clients are compiled with and need:
+OPENAPI_GENERATOR=7.27.0   # with it, what its clients are compiled with and need:
 TYPESCRIPT=7.1.2
 PYTHON_OF_CLIENTS='pydantic==2.14.4 python-dateutil==2.9.0.post0 urllib3==2.8.1 typing-extensions==4.16.0'
 JAVA_OF_CLIENTS='org.openapitools:jackson-databind-nullable:0.2.13 jakarta.annotation:jakarta.annotation-api:3.0.0'
