@@ -4,6 +4,8 @@
 # The build needs Node 26. The first of these that there is builds it: the Node that is installed, one that npm
 # installs into .tools/, one that a Maven plugin downloads into .tools/. Without any the build goes on, and the server has no portal.
 # On CI a missing portal is a failure.
+#
+# The build checks no types, which would take as long again. `build.sh --types` checks them, and the unit tests call that.
 set -euo pipefail
 cd "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")"
 node_version=26.15.1
@@ -66,11 +68,17 @@ if [ "${1:-}" = --libraries ]; then # for the tests, which need them even if not
     exit 0
 fi
 now=$(inputs)
+if [ "${1:-}" = --types ]; then # after --libraries and generate.mjs
+    [ "$now" = "$(cat target/portal.checked 2>/dev/null)" ] || node_modules/.bin/ngc --project tsconfig.app.json --noEmit
+    printf '%s\n' "$now" >target/portal.checked
+    exit 0
+fi
 if [ -e "$output/index.html" ] && [ "$now" = "$(cat "$stamp" 2>/dev/null)" ]; then exit 0; fi
 find_node
 libraries
 say 'building'
 rm -rf "$stamp" target/classes # Maven adds files there and deletes none
 node generate.mjs
-node node_modules/@angular/cli/bin/ng.js build --no-progress
+# Maven has the other processors, and each worker would load the compiler again.
+NG_BUILD_TYPE_CHECK=0 NG_BUILD_PARALLEL_TS=0 NG_BUILD_MAX_WORKERS=1 node node_modules/@angular/cli/bin/ng.js build --no-progress
 printf '%s\n' "$now" >"$stamp"
