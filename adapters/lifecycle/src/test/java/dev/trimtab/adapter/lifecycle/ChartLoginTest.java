@@ -27,6 +27,7 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -101,12 +102,24 @@ final class ChartLoginTest {
     @ParameterizedTest
     @CsvSource({
         "redirect, https://localhost, false",
-        "redirect, https://127.0.0.1, true",
-        "redirect, http://127.0.0.1,  true",
-        "token,    https://localhost, true",
-        "token,    http://localhost,  true"
+        "redirect, https://127.0.0.1, false",
+        "redirect, http://127.0.0.1,  false",
+        "token,    https://localhost, true"
     })
     void downloadFromAnOciRegistry(String way, String host, boolean getsLogin) throws IOException {
+        pullFromARegistry(way, host);
+
+        assertThat(atSecond).containsOnly(getsLogin);
+    }
+
+    @Test
+    void tokenServiceWithoutTlsIsNotAsked() throws IOException {
+        pullFromARegistry("token", "http://localhost");
+
+        assertThat(atSecond).isEmpty();
+    }
+
+    private void pullFromARegistry(String way, String host) throws IOException {
         String other = second(host);
         int port = serve(true, request -> {
             if (way.equals("redirect") && hasLogin(request)) {
@@ -124,8 +137,6 @@ final class ChartLoginTest {
         });
 
         pull("oci://127.0.0.1:" + port + "/charts");
-
-        assertThat(atSecond).containsOnly(getsLogin);
     }
 
     /** The second server has no chart, so the download fails after its request. */
