@@ -9,12 +9,13 @@ launcher=$(readlink -f "$1")
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 cd "$work"
+common=$("$launcher" --help --common)
 
 # Prints the command in the arguments with its options, then its subcommands.
 describe() {
     local help option subcommand
     help=$("$launcher" "$@" --help 2>&1 < /dev/null) || return 0
-    [[ $help != *'lists the connection options'* ]] || help+=$'\n\n'$("$launcher" --help --common)
+    [[ $help != *'lists the connection options'* ]] || help+=$'\n\n'$common
     echo "command $*"
     for option in $(grep -iE '^(usage:|\s+(-|\[-))' <<< "$help" | sed -E 's/(\S)  +.*/\1/' | grep -oE '(^|[ [|(])--?[a-z][a-z0-9-]*' | tr -d ' [|('); do
         echo "command $* $option"
