@@ -34,7 +34,7 @@ run_in_turn() {
 
 define_check programs "installs other people's programs into .tools" '' install_programs
 define_check quick-starts "prepares the JVMs' caches" '' refresh_server_cache
-define_check portal 'the unit tests of the portal' '' portal/test/unit.sh
+define_check portal 'the types and the unit tests of the portal' '' portal/test/unit.sh
 define_check demo "the demo's stages" '' 'short_lived ./trimtab demo --check'
 define_check cluster-demo 'the demo of a cluster' '' 'short_lived ./trimtab demo --nodes 3 --check'
 define_check browser 'the portal in a browser' .tools/bin/chromium portal/test/browser.sh
@@ -50,7 +50,8 @@ define_check lint-java-tests 'the same on the changed tests' git 'since_release 
 define_check lint-all-java 'the same on all main sources' '' 'test/lint/java main'
 define_check lint-all-java-tests 'the same on all tests' '' 'test/lint/java test'
 define_check dependencies 'the rules for dependencies' '' './mvnw -B -ntp -q --fail-at-end enforcer:enforce'
-define_check lint-javascript 'ESLint and Prettier' node 'test/lint/run javascript'
+define_check lint-javascript 'ESLint and Prettier on the changed files' node 'since_release test/lint/run javascript'
+define_check lint-all-javascript 'the same on all files' node 'test/lint/run javascript'
 define_check lint-shell ShellCheck .tools/bin/shellcheck 'test/lint/run shell'
 define_check lint-portable "the README's commands need only Bash 3.2 and BSD's tools" '' test/lint/portable
 define_check lint-python 'ruff and mypy' .tools/bin/ruff 'test/lint/run python'
@@ -77,6 +78,13 @@ define_check conformance-table 'docs/reference/conformance.md is what the last w
 
 programs=(chromium shellcheck ruff ansible-test flit mcp mkdocs opa pygnmi aiosmtpd buf redocly openapi-generator schemathesis yanglint config-repo cloud-init prometheus helm umoci osmo-auc-gen netconfd netconf-testtool kubernetes mongod nft gnmic)
 install_programs() { test/tools/install.sh ${CI:+--require} "${programs[@]}"; }
+
+# Builds, installs the programs, and makes the starts of servers cheaper.
+prepare_programs() {
+    build
+    enqueue_checks programs quick-starts
+    run_queue
+}
 
 # Runs $@ with the options of Java that make a short process cheaper.
 short_lived() { TRIMTAB_JAVA_OPTIONS="${TRIMTAB_JAVA_OPTIONS:-} $(grep '^-' test/runner/short-lived.options | tr '\n' ' ')" "$@"; }

@@ -28,7 +28,7 @@ Usage: trimtab test [NAME...] [-DPROPERTY=VALUE...]
 
 Runs each module's cheaper tests, the demo and one kill of a server. The last line counts them.
   --quick      Leaves out the demo, the kill and other slow tests.
-  --style      Checks the format of the changed Java files, and lints the scripts. Run it before each commit.
+  --style      Checks the format of the changed files, and lints the scripts. Run it before each commit.
   --structure  Builds, tests the architecture, and lints the changed Java files.
   --essential  Runs the costly tests that every commit has to pass.
   --all        Runs every test and check, or those of the named parts.

@@ -88,14 +88,24 @@ test_module() {
 
 # with_option OPTION COMMAND...: the command's tests get one more option of Java.
 with_option() {
-    local all=("${java_options[@]}" "$1") repeat="$repeat $(printf %q "$1")"
+    local all=("${java_options[@]}" "$1") repeat=$repeat
     local java_options=("${all[@]}")
+    repeat+=$(printf ' %q' "$1")
     "${@:2}"
+}
+
+# test_cluster NAME: a node that starves loses its lead, so nothing may run beside this.
+test_cluster() {
+    test_module "$1" test/conformance "$any_tests" ClusterFaultsTest
+    require_tests "$1"
 }
 
 # Fails if the results of the JVMs whose names begin with $1 have no test: a name is misspelt, or a pattern is outdated.
 require_tests() {
-    grep -qsE '^(passed|failed|skipped)' "$(files_of "$1")"*.tsv && return
+    grep -qsE '^(passed|failed|skipped)' "$(files_of "$1")"*.tsv || report_missing "$1"
+}
+
+report_missing() {
     printf 'failed\t%s\n' "$1" >>"$logs/without-tests.tsv"
     report FAILED "$1" 0 'there is no such test'
 }

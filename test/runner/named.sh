@@ -74,7 +74,7 @@ run_named() {
         if is_part "$name"; then
             run_parts "$name"
         elif is_check "$name"; then
-            is_one_of "$name" format{,-all} dependencies programs manual lint-{javascript,shell,portable,python} || build
+            is_one_of "$name" format{,-all} dependencies programs manual lint-{{,all-}javascript,shell,portable,python} || build
             run_check "$name"
         else
             run_module_or_class "$name"

@@ -22,7 +22,10 @@ define_part install 'the manual, the demos, the packages and the examples'
 define_part lint 'the linters on all files, the architecture, and this command'
 define_part faults 'kills, restarts and network faults of one server' lemming
 define_part server 'the modules of the server and of the command line' keycloak
-define_part delivery 'the modules of delivery, with the exhaustive check'
+for policy in report correct adopt; do
+    define_part "delivery-$policy" "every sequence of four steps under the policy $policy, or of five with --thorough"
+done
+define_part delivery 'the modules of delivery, with every sequence of three steps'
 define_part engine 'the model engine'
 define_part models 'generated and public models'
 define_part adapters 'the adapters, without a server'
@@ -39,13 +42,12 @@ define_part pods-upgrade 'the upgrade from the newest release on that node' kube
 define_part pods-provisioning 'from an inventory to a release on that node, with OpenTofu' kubernetes-node
 define_part clone 'the installation from a fresh clone'
 define_part removal 'the build and the start without a feature'
-for policy in report correct adopt; do
-    define_part "delivery-$policy" "every sequence of five steps at a device, under the policy $policy"
-done
 define_part sample '100,000 random sequences of six to eight steps at a device'
 for seed in {2..10}; do
     define_part "cluster-$seed" "the part cluster with the seed $seed"
 done
+
+four_steps='DeliveryCheckTest#everySequenceOfFourStepsKeepsTheRules'
 
 # The modules test/product and test/conformance are too large for one part.
 feature_tests=(dev.trimtab.fixtures.{gitops,rollouts,services}'.*')
@@ -84,10 +86,14 @@ enqueue_part() {
             enqueue_checks demo cluster-demo archive-start small-machines manual references example-services
             alone+=('run_check example-adapter') # it runs Maven on the modules' folders
             ;;
-        lint) enqueue_checks lint-all-java lint-all-java-tests format-all dependencies runner lint-{javascript,shell,portable,python,yang} ;;
+        lint) enqueue_checks lint-all-{java,java-tests,javascript} format-all dependencies runner lint-{shell,portable,python,yang} ;;
         faults) enqueue test_module faults test/conformance "$tags" "${fault_tests[@]}" ;;
         server) patterns=('!RealNetBoxPlanTest' '!RealNetBoxFilterTest') ;;
-        delivery) patterns=('!FiveStepsTest' '!LongSequencesTest') ;;
+        delivery) patterns=("!$four_steps" '!FiveStepsTest' '!LongSequencesTest') ;;
+        delivery-*)
+            if [ "$mode" = thorough ]; then patterns=(FiveStepsTest); else patterns=("$four_steps"); fi
+            enqueue with_option "-Dtrimtab.check.only=${part#delivery-}" test_module "$part" server/southbound "$tags" "${patterns[@]}"
+            ;;
         compatibility) enqueue_checks releases ;;
         cluster) alone+=('test_cluster cluster') ;;
         cluster-*) alone+=("with_option -Dtrimtab.faults.seed=${part#cluster-} test_cluster $part") ;;
@@ -103,7 +109,6 @@ enqueue_part() {
         pods-provisioning) enqueue_checks kubernetes-provisioning ;;
         clone) enqueue_checks clone ;;
         removal) enqueue_checks without-loops ;;
-        delivery-*) enqueue with_option "-Dtrimtab.check.only=${part#delivery-}" test_module "$part" server/southbound "$tags" FiveStepsTest ;;
         sample) enqueue test_module sample server/southbound "$tags" LongSequencesTest ;;
     esac
     [ "$mode $part" != 'thorough product' ] || patterns+=('!dev.trimtab.fixtures.netbox.*')
@@ -111,9 +116,6 @@ enqueue_part() {
         [ "$(part_of "$module")" != "$part" ] || enqueue test_module "$part: $module" "$module" "$tags" "${patterns[@]}"
     done
 }
-
-# test_cluster NAME: a node that starves loses its lead, so nothing may run beside this.
-test_cluster() { test_module "$1" test/conformance "$any_tests" ClusterFaultsTest; }
 
 # Runs the parts $@ side by side.
 run_parts() {
@@ -123,7 +125,7 @@ run_parts() {
     run_queue
     for job in "${alone[@]}"; do eval "$job"; done
     for part in "$@"; do
-        is_one_of "$part" portal guides install pods{,-upgrade,-provisioning} clone removal || require_tests "$part"
+        is_one_of "$part" portal guides install cluster{,-{2..10}} pods{,-upgrade,-provisioning} clone removal || require_tests "$part"
     done
 }
 
@@ -134,9 +136,7 @@ prepare_parts() {
         index=$(index_of "$part" "${parts[@]}")
         [[ $mode != thorough || -z ${part_programs[index]} ]] || programs+=("${part_programs[index]}")
     done
-    build
-    enqueue_checks programs quick-starts
-    run_queue
+    prepare_programs
 }
 
 run_all() {
