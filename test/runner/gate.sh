@@ -17,8 +17,8 @@ run_structure() {
 
 # The costly tests that guard the most for their processor time. Each line has a module and its classes; the longest come first.
 essential_tests=(
-    'test/compatibility'
     'test/conformance FaultsTest InSyncTest RestartsTest PygnmiTest'
+    'test/compatibility'
     'server/southbound DeliveryCheckTest#everySequenceOfThreeStepsKeepsTheRules UndoTest'
     'test/product ConsentTest AdmissionTest'
     'server/store KilledProcessTest ClusterStoreTest RaftMemberTest DeletedBeginningTest'

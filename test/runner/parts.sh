@@ -49,7 +49,9 @@ done
 
 four_steps='DeliveryCheckTest#everySequenceOfFourStepsKeepsTheRules'
 
-# The modules test/product and test/conformance are too large for one part.
+# The modules test/product and test/conformance are too large for one JVM, and for one part.
+chart_tests='dev.trimtab.fixtures.chart.*'
+slow_clients=(ClusterInstallTest GeneratedClientsTest GreedyUsersTest SchemathesisTest)
 feature_tests=(dev.trimtab.fixtures.{gitops,rollouts,services}'.*')
 fault_tests=(FaultsTest InSyncTest KilledServerTest RestartsTest)
 device_tests=(ArchiveSequencesTest CheckSampleTest Device{Archive,Delivery,Profiles}Test DriftEventsTest First{Exercises,Import}Test
@@ -72,10 +74,14 @@ part_of() {
 enqueue_part() {
     local part=$1 module patterns=()
     case $part in
-        product) patterns=("${feature_tests[@]/#/!}" '!NetworkBootTest' '!RealRoutersTest') ;;
+        product)
+            patterns=("${feature_tests[@]/#/!}" "!$chart_tests" '!NetworkBootTest' '!RealRoutersTest')
+            enqueue test_module 'product: the chart' test/product "$tags" "$chart_tests"
+            ;;
         features) enqueue test_module features test/product "$tags" "${feature_tests[@]}" ;;
         clients)
-            patterns=("${fault_tests[@]/#/!}" "${device_tests[@]/#/!}" '!ClusterFaultsTest')
+            patterns=("${fault_tests[@]/#/!}" "${device_tests[@]/#/!}" "${slow_clients[@]/#/!}" '!ClusterFaultsTest')
+            enqueue test_module 'clients: the slowest' test/conformance "$tags" "${slow_clients[@]}"
             enqueue_checks clients ansible-sanity
             ;;
         devices) enqueue test_module devices test/conformance "$tags" "${device_tests[@]}" ;;
