@@ -412,8 +412,9 @@ build_prom-label-proxy() {
 }
 install_prom-label-proxy() { cached prom-label-proxy $LABEL_PROXY build_prom-label-proxy; }
 
+# With it come mypy, and the library whose types mypy has to read.
 install_ruff() {
-    pip_install ruff "ruff==$RUFF" "mypy==$MYPY" || return 1
+    pip_install ruff "ruff==$RUFF" "mypy==$MYPY" "mcp==$MCP" || return 1
     ln -sfn ../venv/bin/ruff "$tools/bin/ruff"
     ln -sfn ../venv/bin/mypy "$tools/bin/mypy"
     runs ruff "$tools/bin/ruff" --version
@@ -520,7 +521,7 @@ version_of() {
         netbox) echo $NETBOX ;;
         shellcheck) echo $SHELLCHECK ;;
         prom-label-proxy) echo $LABEL_PROXY ;;
-        ruff) echo $RUFF ;;
+        ruff) echo "$RUFF-$MYPY-$MCP" ;;
         ansible-test) echo $ANSIBLE ;;
         flit) echo $FLIT ;;
         mcp) echo $MCP ;;
