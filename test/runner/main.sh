@@ -26,7 +26,7 @@ Usage: trimtab test [NAME...] [-DPROPERTY=VALUE...]
        trimtab test --all [PART...]
        trimtab test --thorough [PART | NAME]...
 
-Runs each module's cheaper tests, the demo and one kill of a server. The last line counts them.
+Runs the cheaper tests of the product's modules, the demo and one kill of a server. The last line counts them.
   --quick      Leaves out the demo, the kill and other slow tests.
   --style      Checks the format of the changed files, and lints the scripts. Run it before each commit.
   --structure  Builds, tests the architecture, and lints the changed Java files.
@@ -78,7 +78,7 @@ print_estimate() {
     case $mode in
         quick | usual) echo 'After the build, this takes up to 15 minutes on two slow cores.' ;;
         essential) echo 'After the build, this takes up to 30 minutes on two slow cores.' ;;
-        all) echo 'Each part takes up to 25 minutes on two cores, and all of them one to two hours.' ;;
+        all) echo 'Each part takes up to 25 minutes on two cores, and all of them about two hours.' ;;
         thorough) echo 'Each part takes up to 30 minutes on two cores.' ;;
     esac
 }

@@ -53,7 +53,7 @@ check_with() {
     if [ -n "${CI:-}" ] || command -v "$1" >/dev/null; then
         check "${@:2}"
     else
-        printf 'skipped\t%s\t%s is not installed\n' "$2" "${1##*/}" >"$(files_of "$2").tsv"
+        printf 'skipped\t%s\t%s is not installed; see test/tools/install.sh\n' "$2" "${1##*/}" >"$(files_of "$2").tsv"
         report skipped "$2" 0 "${1##*/} is not installed"
     fi
 }
