@@ -35,7 +35,8 @@ modules_of() {
 require_names() {
     local name
     for name in "$@"; do
-        [ "$mode" != all ] || is_one_of "$name" "${common_parts[@]}" || wrong_test "--all has no part '$name'; its parts are: ${common_parts[*]}"
+        [ "$mode" != all ] || is_one_of "$name" "${common_parts[@]}" ||
+            wrong_test "--all has no part '$name'; its parts are: ${common_parts[*]}; --thorough has more"
         is_part "$name" || is_check "$name" || [ -n "$(modules_of "$name")" ] ||
             wrong_test "'$name' is no module with tests, no test class and no check"
     done

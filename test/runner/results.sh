@@ -83,7 +83,7 @@ summarize() {
     awk -F '\t' '$1 == "failed" && $3 != "" && ++n <= 10 { print $2 ": " $3 }' "${results[@]}" | section 'The first causes:'
     awk -F '\t' '$1 == "failed" { print $2 }' "${results[@]}" | sort -u | section 'Failed:'
     times >"$logs/all.times"
-    printf '\n%d s, and %d s CPU, of which the jobs took %d s and the build most of the rest. The logs are in %s\n' $((SECONDS - started)) \
+    printf '\n%d s, and %d s CPU, of which the jobs took %d s. The logs are in %s\n' $((SECONDS - started)) \
         "$(processor_seconds "$logs/all.times")" "$(processor_seconds "$logs"/*.cpu)" "$logs"
     count "${results[@]}"
 }
