@@ -35,7 +35,7 @@ class DefaultSecretsTest {
     void keyAndItsCopiesAreMarkedTogetherAndMaskedInTexts() {
         LoadedModel model = ModelCatalog.openconfig("openconfig-keychain");
         for (String path : List.of("/keychains/keychain/name", "/keychains/*/state/name")) {
-            model.mark(new SecretPaths(List.of(), Set.of(path), Set.of()));
+            model.mark(new SecretPaths(SecretPaths.Defaults.NOTHING, List.of(), Set.of(path), Set.of()));
             assertThat(model.root().marks().beyond(MarkedSecrets.NONE))
                     .containsExactly(
                             "/keychains/keychain/config/name",

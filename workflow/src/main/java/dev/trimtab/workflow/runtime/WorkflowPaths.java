@@ -65,7 +65,7 @@ record WorkflowPaths(Definitions definitions) implements AdmissionCheck {
                 Workflow.subject(name) + (named.equals(ANY) ? "" : " for " + named),
                 Workflow.entry(name, entry.text("version")),
                 paths,
-                false,
+                RulePaths.Use.NAMES,
                 (target, _) -> named.equals(ANY) || named.equals(target.value()))));
     }
 

@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.kit;
 
+import dev.trimtab.engine.schema.SecretPaths;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.engine.yang.LoadChecks;
@@ -23,7 +24,9 @@ public final class AdapterModel {
                                 sources.stream().noneMatch(own -> own.fileName().equals(source.fileName())))
                         .toList()
                         .forEach(sources::add);
-        return LoadedModel.load(model.withSources(sources), LoadChecks.ACCEPTED);
+        LoadedModel loaded = LoadedModel.load(model.withSources(sources), LoadChecks.ACCEPTED);
+        loaded.mark(SecretPaths.byDefault(List.of())); // in its own process, an adapter does not know the model's settings
+        return loaded;
     }
 
     /**

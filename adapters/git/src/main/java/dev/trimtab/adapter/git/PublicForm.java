@@ -1,5 +1,8 @@
 package dev.trimtab.adapter.git;
 
+import java.util.Objects;
+import java.util.List;
+import dev.trimtab.engine.schema.HeldSecrets;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -30,7 +33,7 @@ final class PublicForm {
     static void add(SchemaNode member, JsonNode parent, ObjectNode into) {
         String name = name(member);
         JsonNode value = parent.get(name);
-        if (value == null || member.isSecret() || member.isSecretList()) {
+        if (value == null || member.isSecret() || member.isSecretList() || holdsSecret(member, parent, value)) {
             return;
         }
         boolean isAligned =
@@ -40,6 +43,11 @@ final class PublicForm {
             into.set(name, form);
             annotate("@" + name, parent, into);
         }
+    }
+
+    private static boolean holdsSecret(SchemaNode member, JsonNode parent, JsonNode value) {
+        List<String> keys = Objects.requireNonNull(member.parent()).keys();
+        return HeldSecrets.inLeaf(member, keys.size() == 1 ? parent.path(keys.getFirst()).asText() : "", value);
     }
 
     static void annotate(String name, JsonNode parent, ObjectNode into) {

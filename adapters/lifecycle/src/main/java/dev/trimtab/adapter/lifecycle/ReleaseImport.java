@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.lifecycle;
 
+import dev.trimtab.plugin.lifecycle.ValueSecrets;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -22,10 +23,6 @@ import org.semver4j.Semver;
  * They become the cluster's own. For one import and one thread.
  */
 final class ReleaseImport {
-    private static final Pattern SECRET_PATH =
-            Pattern.compile("(?i)pass|pwd|secret|token|key|credential|auth|cert|licen[cs]e|dsn|\\bopc?\\b");
-    private static final Pattern SECRET_TEXT = Pattern.compile(
-            "PRIVATE KEY|://[^/@\\s]*:[^/@\\s]+@|(?i:pass(?:word|wd|phrase)?|pwd|secret|token|key)[\"']?\\s*[:=]");
 
     private final Shared shared;
     private final JsonNode configuration;
@@ -142,32 +139,14 @@ final class ReleaseImport {
                 ObjectNode own = entry(cluster, "deployment", "name", deployment.name());
                 ObjectNode value = entry(entry(own, "override", "release", release.name()), "value", "path", path)
                         .retain("path");
+                boolean isSecret = ValueSecrets.mayBeIn(path, content); // a list is set as a whole
                 if (content.isTextual()) {
-                    value.put(looksSecret(path, content.asText()) ? "secret" : "text", content.asText());
+                    value.put(isSecret ? "secret" : "text", content.asText());
                 } else {
-                    value.put(holdsSecret(path, content) ? Values.SECRET_JSON : "json", content.toString());
+                    value.put(isSecret ? Values.SECRET_JSON : "json", content.toString());
                 }
             }
         });
-    }
-
-    private static boolean looksSecret(String path, String text) {
-        return !text.isEmpty()
-                && (SECRET_PATH.matcher(path).find()
-                        || SECRET_TEXT.matcher(text).find());
-    }
-
-    /**
-     * A list is set as a whole, so one secret in it makes all of it secret. Its texts count like names, as in {@code {name: DB_PASSWORD,
-     * value: x}}. A switch such as {@code auth.enabled} is judged by its own name.
-     */
-    private static boolean holdsSecret(String path, JsonNode content) {
-        if (content.isNull() || (content.isArray() && content.isEmpty())) {
-            return false;
-        }
-        String json = content.toString();
-        return looksSecret(content.isBoolean() ? path.substring(path.lastIndexOf('.') + 1) : path, json)
-                || SECRET_PATH.matcher(json).find();
     }
 
     /** The entry of a list with that key, which is added if there is none. */

@@ -34,17 +34,6 @@ final class LeafRules {
     /** For each leaf with JSON, the one that takes a string. */
     private static final Map<String, String> STRING_LEAVES = Map.of("json", "text", "secret-json", "secret");
 
-    private static final Pattern PASSWORD_KEY = Pattern.compile("(?i)pass(word|wd|phrase)$");
-
-    /** Below such keys, charts take the name of a password in a Kubernetes Secret, and not the password. */
-    private static final Pattern REFERENCE_KEY = Pattern.compile("(?i)existing|secretKeys|keyMapping|ref$");
-
-    private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{|\\$[{(]|\\$__");
-    private static final Pattern PRIVATE_KEY = Pattern.compile("PRIVATE KEY-----\\s+[A-Za-z0-9+/]{20}");
-    private static final int PASSWORDS_NAMED_MAX = 5;
-
-    private record Password(String path, String text) {}
-
     private LeafRules() {}
 
     /** @param entries entries of the top-level lists */
@@ -108,70 +97,6 @@ final class LeafRules {
                                 + " If the character is part of a key, write a backslash before it.",
                         null))
                 .toList();
-    }
-
-    /**
-     * Refuses passwords and private keys in a {@code values-yaml}, which every reader sees. One that an entry has already may stay.
-     *
-     * @param before the entry before the change; a missing node if it is new
-     */
-    static List<Violation> checkPasswords(Path place, JsonNode before, JsonNode entry) {
-        Set<Password> added = passwords(entry);
-        if (!added.isEmpty()) {
-            added.removeAll(passwords(before));
-        }
-        String paths = added.stream()
-                .map(Password::path)
-                .distinct()
-                .limit(PASSWORDS_NAMED_MAX)
-                .collect(Collectors.joining(", "));
-        return added.isEmpty()
-                ? List.of()
-                : List.of(new Violation(
-                        place,
-                        "password-in-values",
-                        null,
-                        "Every reader would see the password or private key at " + paths + " in the values-yaml."
-                                + " Take it out of the file, and give it in the list value: as secret, as secret-json"
-                                + " if it is in a list, or as text if it is no secret.",
-                        null));
-    }
-
-    private static Set<Password> passwords(JsonNode entry) {
-        Set<Password> found = new LinkedHashSet<>();
-        for (String file : entry.findValuesAsText("values-yaml")) {
-            try {
-                addPasswords(HelmValues.read(file), "", false, found);
-            } catch (IllegalArgumentException _) {
-                // The rule values-not-yaml reports it.
-            }
-        }
-        return found;
-    }
-
-    /** @param isNamed whether the node's key, or the name beside it as in a list of variables, is that of a password */
-    private static void addPasswords(JsonNode node, String path, boolean isNamed, Set<Password> found) {
-        if (node.isArray()) {
-            node.forEach(one -> addPasswords(one, path, isNamed, found));
-        } else if (node.isObject()) {
-            for (Map.Entry<String, JsonNode> member : node.properties()) {
-                String key = member.getKey();
-                String name = key.equals("value") ? node.path("name").asText() : key;
-                if (!REFERENCE_KEY.matcher(key).find()) {
-                    addPasswords(
-                            member.getValue(),
-                            path.isEmpty() ? key : path + "." + key,
-                            PASSWORD_KEY.matcher(name).find(),
-                            found);
-                }
-            }
-        } else if (node.isTextual() || node.isNumber()) {
-            String text = node.asText();
-            if ((isNamed && !text.isBlank() && !PLACEHOLDER.matcher(text).find())
-                    || PRIVATE_KEY.matcher(text).find()) {
-                found.add(new Password(path, text));
-            }
-        }
     }
 
     private static Stream<String> valuePaths(JsonNode entry) {

@@ -70,7 +70,7 @@ public final class LifecyclePlugin implements ModelPlugin {
                 JsonNode before = lists.before(path.elements().getFirst().name())
                         .getOrDefault(entry.path("name").asText(), MissingNode.getInstance());
                 violations.addAll(LeafRules.checkValuePaths(path, before, entry));
-                violations.addAll(LeafRules.checkPasswords(path, before, entry));
+                violations.addAll(ValueSecrets.check(path, before, entry));
             });
         }
         violations.addAll(new ClusterRules(lists, change.isUndo(), Instant.now()).check());

@@ -1,5 +1,6 @@
 package dev.trimtab.access.ownership;
 
+import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.claims.Claim;
 import dev.trimtab.claims.Claims;
 import dev.trimtab.claims.NodeKey;
@@ -41,7 +42,11 @@ final class ServiceShares {
         }
         Stream<Claim> winners =
                 schema.isKey() ? Stream.ofNullable(claims.winner(NodeKey.of(leaf.parent()))) : claims.within(leaf);
-        boolean isMasked = schema.isSecret() && !target.visibility().reveals(leaf);
+        boolean isMasked = (schema.isSecret()
+                        || claims.within(leaf)
+                                .flatMap(winner -> claims.on(winner.node()))
+                                .anyMatch(claim -> HeldSecrets.is(schema, leaf, claim.node().value().orElse(claim.value()))))
+                && !target.visibility().reveals(leaf);
         return winners.flatMap(winner -> claims.on(winner.node())
                         .map(claim -> share(
                                 claim,

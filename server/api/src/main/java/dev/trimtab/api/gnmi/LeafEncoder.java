@@ -25,7 +25,7 @@ final class LeafEncoder {
         if (encoding == ValueEncoding.PROTO || value instanceof Value.Json) {
             return GnmiValues.encode(value);
         }
-        if (schema.isSecret() && value.equals(Mask.VALUE)) {
+        if (value.equals(Mask.VALUE)) {
             return GnmiValues.encode(new Value.Json(Mask.JSON.getBytes(StandardCharsets.UTF_8), encoding.strict()));
         }
         byte[] json = JsonWriter.write(schema, node(schema, value), encoding.strict() ? STRICT : PLAIN, Visibility.ALL);

@@ -1,5 +1,6 @@
 package dev.trimtab.api.gnmi;
 
+import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.codec.GnmiPaths;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Path;
@@ -34,6 +35,11 @@ final class LeafUpdate {
 
     Value value() {
         return value;
+    }
+
+    /** Whether the model calls the leaf secret, or its value is one. */
+    boolean isSecret() {
+        return schema.isSecret() || HeldSecrets.is(schema, path, value);
     }
 
     /** @param origin as the subscription has it in its path; mostly empty */

@@ -43,7 +43,7 @@ record WatchedTarget(TargetId id, Visibility visibility, long since, List<Watche
 
     /** A leaf that the caller may see, as it may see it. */
     LeafUpdate shown(LeafUpdate leaf) {
-        return leaf.schema().isSecret() && !visibility.reveals(leaf.path())
+        return !visibility.equals(Visibility.ALL) && leaf.isSecret() && !visibility.reveals(leaf.path())
                 ? new LeafUpdate(leaf.path(), leaf.schema(), Mask.VALUE)
                 : leaf;
     }

@@ -144,7 +144,7 @@ public final class AdmissionChain {
                 .toList();
     }
 
-    private List<RulePaths> rules(@Nullable NormalizedNode system) {
+    public List<RulePaths> rules(@Nullable NormalizedNode system) {
         return checks.stream().flatMap(check -> check.rules(system).stream()).toList();
     }
 

@@ -44,7 +44,7 @@ public interface Authorizer {
      * The part of a target that {@code principal} sees.
      *
      * @param decision what it may read
-     * @param root of the target's model; of one without secrets nobody has to say who may read them
+     * @param root of the target's model
      */
     default Visibility visibility(PolicyDecision decision, Principal principal, TargetId target, SchemaNode root) {
         return visibility(decision, () -> decide(principal, Action.REVEAL, target), principal, target, root);
@@ -61,7 +61,7 @@ public interface Authorizer {
         if (target.equals(TargetId.SYSTEM)) {
             return decision.visibility(PolicyDecision.NOTHING);
         }
-        Visibility byRights = decision.visibility(root.hasSecrets() ? secrets.get() : PolicyDecision.EVERYTHING);
+        Visibility byRights = decision.visibility(secrets.get());
         return (root.hasWriteOnly() ? new WithoutWriteOnly(byRights, root) : byRights).in(root);
     }
 

@@ -23,14 +23,13 @@ record WithoutWriteOnly(Visibility byRights, SchemaNode root) implements Visibil
 
     @Override
     public boolean reveals(Path leaf) {
-        return root.hasReadableSecrets()
-                && byRights.reveals(leaf)
+        return byRights.reveals(leaf)
                 && root.descendant(leaf).filter(SchemaNode::hasWriteOnly).isEmpty();
     }
 
     @Override
     public boolean isUniform() {
-        return byRights.isUniform() && !root.hasReadableSecrets();
+        return byRights.isUniform();
     }
 
     @Override

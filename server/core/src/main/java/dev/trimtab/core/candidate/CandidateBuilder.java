@@ -322,7 +322,7 @@ public final class CandidateBuilder {
         violations.addAll(change.violations());
         failIfInvalid(target);
         Candidate.Part part = partBuilder.of(draft);
-        if (models.isAdded(draft.model().id()) && hasNewValues(target)) {
+        if (hasNewValues(target)) {
             violations.addAll(StrayMasks.in(
                     draft.model(),
                     part.edits(),

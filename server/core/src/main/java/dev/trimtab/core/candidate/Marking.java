@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 record Marking(LoadedModel model, SecretPaths known, MarkedSecrets before, MarkedSecrets after) {
 
     private static final int LISTED_MAX = 20;
+    private static final int NAMED_MAX = 4;
 
     /** A mistyped path would hide nothing. It is enough that one of the model's other versions has the node. */
     Stream<Violation> violations(List<LoadedModel> versions) {
@@ -51,7 +52,7 @@ record Marking(LoadedModel model, SecretPaths known, MarkedSecrets before, Marke
     /** What its author is told. */
     Stream<String> notices() {
         return Streams.concat(
-                listed("these leaves become secret", after.beyond(before)),
+                before.equals(MarkedSecrets.NONE) ? counted() : listed("these leaves become secret", after.beyond(before)),
                 listed(
                         "these leaves below a public path stay secret, because a secret path marks them or they repeat a secret",
                         stillSecret()),
@@ -59,6 +60,16 @@ record Marking(LoadedModel model, SecretPaths known, MarkedSecrets before, Marke
                 listed(
                         "these secret paths of another version name no node in this one",
                         unmatched(after.settings().secret()).toList()));
+    }
+
+    /** Of a new model. A vendor's has hundreds, so only a few are named. */
+    private Stream<String> counted() {
+        int count = after.leaves().size();
+        return count == 0
+                ? Stream.empty()
+                : Stream.of("model " + model.id() + ": " + (count == 1 ? "1 leaf is taken for a secret" : count + " leaves are taken for secrets")
+                        + (count <= NAMED_MAX ? ": " + String.join(", ", after.beyond(before)) : "")
+ + "; 'trimtab models show " + model.id().name() + " " + model.id().version() + "' lists them");
     }
 
     private List<String> stillSecret() {

@@ -1,5 +1,7 @@
 package dev.trimtab.core.candidate;
 
+import java.nio.charset.StandardCharsets;
+import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
@@ -74,7 +76,7 @@ public final class UnreadableWrites {
     public static List<Match> secrets(
             LoadedModel model, Operation operation, BiFunction<Instance, NormalizedNode, List<Match>> find) {
         Value value = operation.value();
-        if (value == null || !model.root().hasSecrets()) {
+        if (value == null) {
             return List.of();
         }
         try {
@@ -87,7 +89,12 @@ public final class UnreadableWrites {
     }
 
     private static @Nullable NormalizedNode withSecrets(LoadedModel model, Instance at, Value value) {
-        return at.schema().hasSecrets()
+        String text = switch (value) {
+            case Value.Json(byte[] json, boolean _) -> new String(json, StandardCharsets.UTF_8);
+            case Value.Text(String given) -> given;
+            default -> value.toString();
+        };
+        return at.schema().hasSecrets() || HeldSecrets.mayBeIn(at.schema(), text)
                 ? ValueReader.readAnnotated(model, at, value).node()
                 : null;
     }

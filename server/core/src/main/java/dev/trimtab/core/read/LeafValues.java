@@ -15,11 +15,12 @@ public final class LeafValues {
     /** One leaf, with its value in canonical form. */
     public record Found(Path path, String text) {}
 
-    /** The leaves that have a value or a default. None if the model has no such leaf, or it is secret. */
+    /** The leaves that have a value or a default. None if the model has no such leaf, or its YANG calls it secret. Other secrets are for those who may read them. */
     public static List<Found> of(RulePattern leaves, VisibleTarget target) {
-        return leaves.in(target.model()).filter(leaf -> !leaf.isSecret() && !leaf.isInSecretList()).stream()
+        return leaves.in(target.model()).filter(leaf -> !leaf.isSecretInYang()).stream()
                 .flatMap(leaf ->
                         target.find(leaves.path(), leaf.config() ? Content.CONFIG : Content.STATE, true).stream()
+                                .filter(match -> !match.isSecret() || target.visibility().reveals(match.instance().path()))
                                 .map(match -> new Found(
                                         match.instance().path(),
                                         leaf.type().canonical(match.node().body()))))

@@ -45,6 +45,11 @@ public record VisibleTarget(TargetView view, Visibility visibility) {
         return new VisibleTarget(view, visibility.withWriteOnly());
     }
 
+    /** See {@link Visibility#revealing}. */
+    public VisibleTarget revealing() {
+        return visibility.equals(Visibility.ALL) ? this : new VisibleTarget(view, visibility.revealing());
+    }
+
     public LoadedModel model() {
         return view.model();
     }
@@ -185,7 +190,9 @@ public record VisibleTarget(TargetView view, Visibility visibility) {
     /** Most readers see all of what they ask for, and then no node of it has to be looked up in the rules. */
     private Visibility visibilityOf(Match match) {
         Instance at = match.instance();
-        return !at.schema().hasSecrets() && visibility.seesAllOf(at.path()) ? Visibility.ALL : visibility;
+        return !visibility.isUniform() && visibility.seesAllOf(at.path()) && !match.hasSecrets()
+                ? Visibility.ALL
+                : visibility;
     }
 
     /** The options with the annotations of this target's nodes, where they are wanted. */

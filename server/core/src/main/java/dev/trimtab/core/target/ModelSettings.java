@@ -5,7 +5,6 @@ import dev.trimtab.engine.schema.SecretPaths;
 import dev.trimtab.model.ModelDescription;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * One entry of {@code /system/models/model}: a model that was added to those that are built in, and where its code is.
@@ -27,6 +26,6 @@ public record ModelSettings(
 
     /** The secrets of an added model that says nothing of them, by its leaf {@code vendor}. */
     public static SecretPaths defaultSecrets(String vendor) {
-        return new SecretPaths(Vendors.secrets(vendor), Set.of(), Set.of());
+        return SecretPaths.byDefault(Vendors.secrets(vendor));
     }
 }

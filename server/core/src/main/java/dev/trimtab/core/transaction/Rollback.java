@@ -345,7 +345,7 @@ final class Rollback {
         String before = edit.before();
         if (before != null && before.contains(Mask.JSON)) {
             Instance at = PathResolver.logged(present.model(), edit.path());
-            SecretLeaves.in(at, TreeEdits.decode(present.model(), at, before)).stream()
+            SecretLeaves.byModel(at, TreeEdits.decode(present.model(), at, before)).stream()
                     .filter(secret -> Mask.isIn(secret.node()))
                     .forEach(secret -> erased.add(
                             new Place(present.target(), secret.instance().path())));

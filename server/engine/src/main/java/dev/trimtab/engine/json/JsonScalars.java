@@ -1,5 +1,6 @@
 package dev.trimtab.engine.json;
 
+import dev.trimtab.model.secret.SecretValues;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import dev.trimtab.engine.schema.LeafLists;
@@ -43,7 +44,8 @@ final class JsonScalars {
     }
 
     private @Nullable String shown(SchemaNode schema) throws IOException {
-        return schema.isSecret() ? null : shown();
+        String shown = shown();
+        return schema.isSecret() || shown == null ? null : SecretValues.masked(shown);
     }
 
     @Nullable DataContainerChild leaf(SchemaNode schema, JsonPlace place) throws IOException {
@@ -76,7 +78,7 @@ final class JsonScalars {
         for (Object value : values) {
             String text = value.equals(Mask.KEPT) ? Mask.TEXT : schema.type().canonical(value);
             if (!seen.add(text)) {
-                problems.add(place, "leaf-list", schema.isSecret() ? null : text, "a value comes twice");
+                problems.add(place, "leaf-list", schema.isSecret() ? null : SecretValues.masked(text), "a value comes twice");
             }
         }
     }
@@ -101,10 +103,11 @@ final class JsonScalars {
             Object value = schema.type().codec().fromJson(form, text, strict);
             return schema.isKey() ? asInPaths(schema.type(), value) : value;
         } catch (InvalidValueException e) {
-            problems.add(
-                    place,
-                    schema.isSecret() ? null : text,
-                    schema.isSecret() || schema.isMarked() ? e.withoutValue() : e);
+            if (!refusesDamage && Mask.mayBeWritten(schema, text)) {
+                return Mask.KEPT;
+            }
+            boolean isSecret = schema.isSecret() || SecretValues.areIn(text);
+            problems.add(place, isSecret ? null : text, isSecret || schema.isMarked() ? e.withoutValue() : e);
             return null;
         }
     }
@@ -149,7 +152,7 @@ final class JsonScalars {
     @Nullable DataContainerChild any(SchemaNode schema, JsonPlace place, @Nullable JsonAnnotations annotations)
             throws IOException {
         boolean anyxml = schema.effective() instanceof AnyxmlSchemaNode;
-        boolean isMask = parser.currentToken() == JsonToken.VALUE_STRING && Mask.isWritten(schema, parser.getText());
+        boolean isMask = parser.currentToken() == JsonToken.VALUE_STRING && parser.getText().equals(Mask.TEXT) && (schema.isSecret() || !refusesDamage);
         if (!anyxml && !isMask && parser.currentToken() != JsonToken.START_OBJECT) {
             problems.add(place, "type", shown(schema), "the value must be an object");
             parser.skipChildren();

@@ -1,5 +1,7 @@
 package dev.trimtab.engine.json;
 
+import org.opendaylight.yangtools.yang.data.api.schema.ValueNode;
+import dev.trimtab.model.secret.SecretValues;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Value;
 import org.opendaylight.yangtools.yang.data.api.schema.LeafSetNode;
@@ -12,13 +14,27 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 public enum Mask {
     KEPT;
 
-    public static final String TEXT = "(secret)";
+    public static final String TEXT = SecretValues.MASK;
     public static final String JSON = '"' + TEXT + '"';
     public static final Value VALUE = new Value.Text(TEXT);
 
     /** What a text stands for that somebody wrote. */
     static boolean isWritten(SchemaNode schema, String text) {
         return schema.isSecret() && text.equals(TEXT);
+    }
+
+    /** Whether a text that a leaf's type refuses stands for a secret that the leaf holds. A type that takes the text keeps it as text. */
+    static boolean mayBeWritten(SchemaNode schema, String text) {
+        return text.equals(TEXT) && schema.canHoldSecret();
+    }
+
+    /** Whether the value of a leaf that the model does not call secret is only the mask, as text or as {@link #KEPT}. */
+    public static boolean isTextOf(NormalizedNode node) {
+        return switch (node) {
+            case LeafSetNode<?> values -> values.size() == 1 && isTextOf(values.body().iterator().next());
+            case ValueNode<?> leaf -> leaf.body() == KEPT || leaf.body().equals(TEXT);
+            default -> node.body().equals(JSON);
+        };
     }
 
     /** Whether a leaf, a leaf-list or content without a schema has the mask in the place of its value. */

@@ -1,5 +1,6 @@
 package dev.trimtab.engine.json;
 
+import dev.trimtab.model.secret.SecretValues;
 import dev.trimtab.engine.schema.Annotations;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Path;
@@ -56,8 +57,9 @@ public final class SecretKeys {
                 : path;
     }
 
-    /** The same for each path in a text. A list is known by its name and that of its parent. */
-    public static String masked(SchemaNode root, String text) {
+    /** The same for each path in a text. A list is known by its name and that of its parent. What has the form of a secret is masked too. */
+    public static String masked(SchemaNode root, String message) {
+        String text = SecretValues.masked(message);
         if (!root.hasSecretLists() || text.indexOf('[') < 0) {
             return text;
         }

@@ -2,6 +2,7 @@ package dev.trimtab.engine.json;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.engine.annotation.Annotated;
 import dev.trimtab.engine.schema.Annotations;
 import dev.trimtab.engine.schema.Existence;
@@ -27,12 +28,14 @@ final class TreeWalk {
     private final JsonWriter.Options options;
     private final Visibility visible;
     private final boolean everything;
+    private final boolean revealsAll;
     private final TreeSink sink;
 
     TreeWalk(JsonWriter.Options options, Visibility visible, TreeSink sink) {
         this.options = options;
         this.visible = visible;
         this.everything = visible.isUniform();
+        this.revealsAll = visible.equals(Visibility.ALL);
         this.sink = sink;
     }
 
@@ -42,7 +45,8 @@ final class TreeWalk {
 
     /** The place a walk for this visibility begins at. */
     static WalkPlace begin(Instance at, Existence existence, Visibility visible) {
-        return WalkPlace.of(at, existence, !visible.isUniform());
+        boolean needsKey = at.schema().hasContent() && at.schema().children().isEmpty();
+        return WalkPlace.of(at, existence, needsKey || !visible.isUniform());
     }
 
     /**
@@ -95,7 +99,7 @@ final class TreeWalk {
             }
         } else if (child.isKey() || !hidden(at.path())) {
             if (node != null) {
-                present(child, node, at, depth);
+                present(child, container, node, at, depth);
             } else if (Places.caseAllowsDefault(container, child) && parent.allows(child)) {
                 absent(child, at, depth);
             }
@@ -108,7 +112,7 @@ final class TreeWalk {
         return inner && options.depth() > 0 && depth >= options.depth();
     }
 
-    private void present(SchemaNode child, NormalizedNode node, WalkPlace at, int depth) throws IOException {
+    private void present(SchemaNode child, @Nullable DataContainerNode parent, NormalizedNode node, WalkPlace at, int depth) throws IOException {
         if (child.kind() == SchemaNode.Kind.CONTAINER) {
             sink.openContainer(child);
             if (child.presence() && options.content().includes(child)) {
@@ -121,7 +125,7 @@ final class TreeWalk {
             members(child, (DataContainerNode) node, at, depth + 1);
             sink.closeObject();
         } else if (child.isKey() || options.content().includes(child)) {
-            value(child, node, at);
+            value(child, node, at, !revealsAll && HeldSecrets.in(child, parent, node));
         }
     }
 
@@ -133,13 +137,18 @@ final class TreeWalk {
                 sink.closeObject();
             }
         } else if (options.content().includes(child)) {
-            value(child, Places.defaultNode(child), at);
+            value(child, Places.defaultNode(child), at, false);
         }
     }
 
     /** Shows a leaf, a leaf-list, or content without a schema. */
     void value(SchemaNode schema, NormalizedNode node, WalkPlace at) throws IOException {
-        if (schema.isSecret() && (Mask.isIn(node) || !reveals(at))) {
+        value(schema, node, at, !revealsAll && HeldSecrets.in(schema, requireNonNullElse(at.path(), Path.ROOT), node));
+    }
+
+    private void value(SchemaNode schema, NormalizedNode node, WalkPlace at, boolean holdsSecret) throws IOException {
+        boolean isMasked = schema.isSecret() ? Mask.isIn(node) : Mask.isTextOf(node) && !schema.isKey();
+        if (isMasked || ((holdsSecret || schema.isSecret()) && !reveals(schema, at))) {
             sink.masked(schema, at.path());
             return;
         }
@@ -151,8 +160,8 @@ final class TreeWalk {
         }
     }
 
-    private boolean reveals(WalkPlace at) {
-        return visible.reveals(requireNonNullElse(at.path(), Path.ROOT)); // without paths, all have the same answer
+    private boolean reveals(SchemaNode leaf, WalkPlace at) {
+        return visible.reveals(requireNonNullElse(at.path(), leaf.path())); // without paths, no key matters
     }
 
     /** Shows the entries of a list. */

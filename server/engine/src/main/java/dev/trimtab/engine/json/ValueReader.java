@@ -1,5 +1,6 @@
 package dev.trimtab.engine.json;
 
+import dev.trimtab.model.secret.SecretValues;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LeafLists;
@@ -71,15 +72,17 @@ public final class ValueReader {
             };
             return new Decoded(node, List.of(), List.of());
         } catch (InvalidValueException e) {
-            InvalidValueException told = schema.isSecret() ? e.withoutValue() : e;
-            var violation = new Violation(
-                    at.path(), e.rule(), schema.isSecret() ? null : text(value), told.message(), told.appTag());
+            String text = text(value);
+            boolean isSecret = schema.isSecret() || (text != null && SecretValues.areIn(text));
+            InvalidValueException told = isSecret ? e.withoutValue() : e;
+            var violation = new Violation(at.path(), e.rule(), isSecret ? null : text, told.message(), told.appTag());
             return new Decoded(null, List.of(), List.of(violation));
         }
     }
 
     private static boolean isMask(SchemaNode schema, Value value) {
-        return schema.isSecret() && (value.equals(Mask.VALUE) || value.equals(new Value.Sequence(List.of(Mask.VALUE))));
+        return (value.equals(Mask.VALUE) || (value instanceof Value.Sequence(var all) && all.equals(List.of(Mask.VALUE))))
+                && (schema.isSecret() || (schema.canHoldSecret() && !schema.type().takes(Mask.TEXT)));
     }
 
     /** The offending value for the person who sent it. */

@@ -68,7 +68,7 @@ public interface Visibility {
         };
     }
 
-    /** Whether everything is visible, and all secrets are treated alike, so that no path has to be asked for. */
+    /** Whether everything is visible, and a secret's keys do not matter, so that no path has to be built. */
     default boolean isUniform() {
         return equals(ALL) || equals(MASKED);
     }

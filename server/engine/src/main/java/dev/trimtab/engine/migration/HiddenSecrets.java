@@ -1,5 +1,6 @@
 package dev.trimtab.engine.migration;
 
+import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.engine.json.Mask;
 import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.engine.schema.SchemaNode;
@@ -19,7 +20,7 @@ public record HiddenSecrets(SchemaNode from, SchemaNode to) {
     private static final String REASON = "the value is secret";
 
     public MigrationNote in(MigrationNote note) {
-        return isSecret(from, note.from()) || isSecret(to, note.to())
+        return isSecret(from, note.from(), note.before()) || isSecret(to, note.to(), note.after())
                 ? new MigrationNote(
                         note.kind(),
                         masked(from, note.from()),
@@ -33,7 +34,7 @@ public record HiddenSecrets(SchemaNode from, SchemaNode to) {
     }
 
     Violation in(Violation refusal) {
-        return isSecret(from, refusal.path()) || isSecret(to, refusal.path())
+        return isSecret(from, refusal.path(), refusal.value()) || isSecret(to, refusal.path(), refusal.value())
                 ? new Violation(
                         refusal.path(),
                         refusal.rule(),
@@ -51,14 +52,14 @@ public record HiddenSecrets(SchemaNode from, SchemaNode to) {
         return value != null && text.contains(value);
     }
 
-    private static boolean isSecret(SchemaNode root, @Nullable Path path) {
-        if (path == null || !root.hasSecrets()) {
+    private static boolean isSecret(SchemaNode root, @Nullable Path path, @Nullable String value) {
+        if (path == null) {
             return false;
         }
         @Nullable SchemaNode node = root;
         for (PathElement element : path.elements()) {
             node = node == null ? null : node.child(element.name());
         }
-        return node != null && (node.isSecret() || node.isSecretList() || node.isInSecretList());
+        return node != null && (node.isSecret() || node.isSecretList() || node.isInSecretList() || HeldSecrets.mayBeIn(node, value));
     }
 }

@@ -42,7 +42,7 @@ final class LeafTexts {
     }
 
     private static String text(SchemaNode schema, Value value) {
-        if (schema.isSecret() && value.equals(Mask.VALUE)) {
+        if (value.equals(Mask.VALUE)) {
             return Mask.TEXT;
         }
         return switch (value) {

@@ -89,12 +89,12 @@ final class Values {
 
     /** A tree that is shown to somebody has the mask in the place of the secrets that they may not read. */
     private static boolean isMasked(SchemaNode old, NormalizedNode node) {
-        return old.isSecret() && Mask.isIn(node);
+        return old.isSecret() ? Mask.isIn(node) : Mask.isIn(node) && Mask.isTextOf(node);
     }
 
     private void putMask(Path path, Goal goal) {
         SchemaNode leaf = goal.leaf();
-        if (leaf.isSecret()) {
+        if (leaf.isSecret() || leaf.canHoldSecret()) {
             goal.draft().put(leaf, leaf.kind() == Kind.LEAF_LIST ? List.of(Mask.KEPT) : Mask.KEPT);
         } else {
             lost(path, Mask.TEXT, "the value is secret");

@@ -1,5 +1,7 @@
 package dev.trimtab.engine.schema;
 
+import java.util.stream.Stream;
+import java.util.Set;
 import dev.trimtab.engine.type.LeafType;
 import dev.trimtab.engine.type.Listing;
 import dev.trimtab.model.Path;
@@ -55,12 +57,16 @@ public final class SchemaNode {
     private boolean secretsBelow;
     private boolean writeOnlyBelow;
     private boolean readableSecretsBelow;
+    private boolean contentBelow;
     private boolean canonicalFormsBelow;
     private boolean spellingsBelow;
     private boolean key;
 
     /** Null unless a marked leaf is here or below. */
     private volatile @Nullable MarkedSecrets marks;
+
+    /** Of the root: the nodes at and below which no value is taken for a secret. */
+    private volatile Set<SchemaNode> calledPublic = Set.of();
 
     private int index;
     private List<SchemaNode> annotations = List.of();
@@ -99,6 +105,7 @@ public final class SchemaNode {
         writeOnlyBelow = isWriteOnly || children.stream().anyMatch(child -> child.writeOnlyBelow);
         readableSecretsBelow =
                 (isSecret() && !isWriteOnly) || children.stream().anyMatch(child -> child.readableSecretsBelow);
+        contentBelow = HeldSecrets.hasContent(this) || children.stream().anyMatch(SchemaNode::hasContent);
         canonicalFormsBelow = children.stream().anyMatch(SchemaNode::hasCanonicalForms);
         spellingsBelow = children.stream().anyMatch(SchemaNode::hasSpellings);
         mergesInParts = kind() == Kind.LEAF_LIST
@@ -382,6 +389,11 @@ public final class SchemaNode {
         return secretsBelow;
     }
 
+    /** Whether it is a leaf that {@linkplain HeldSecrets can hold a secret}: one that takes text or bytes, and is no key. */
+    public boolean canHoldSecret() {
+        return !key && (kind() == Kind.ANYDATA || SecretFinder.isText(this));
+    }
+
     /** Whether it is a leaf that the model's settings make secret. It may be a key. */
     public boolean isMarked() {
         return hasMarks() && marks().leaves().contains(this);
@@ -416,6 +428,20 @@ public final class SchemaNode {
         marks = all;
     }
 
+    void callPublic(Set<SchemaNode> nodes) {
+        calledPublic = nodes;
+    }
+
+    /** Whether the model's settings exempt it, or a node above it, from the defaults. */
+    boolean isCalledPublic() {
+        return Stream.iterate(this, Objects::nonNull, SchemaNode::parent).anyMatch(root().calledPublic::contains);
+    }
+
+    /** Whether this node or one below it {@linkplain HeldSecrets#hasContent has content}. */
+    public boolean hasContent() {
+        return contentBelow;
+    }
+
     /** Whether this node or one below it is a secret that no right reveals. */
     public boolean hasWriteOnly() {
         return writeOnlyBelow;
@@ -426,7 +452,7 @@ public final class SchemaNode {
         return readableSecretsBelow || hasMarks();
     }
 
-    /** Whether this node or one below it is secret. */
+    /** Whether the model calls this node or one below it secret. Any other text may be {@linkplain HeldSecrets secret by its value}. */
     public boolean hasSecrets() {
         return secretsBelow || hasMarks();
     }

@@ -1,5 +1,7 @@
 package dev.trimtab.engine.schema;
 
+import org.opendaylight.yangtools.yang.model.api.TypeDefinition;
+import dev.trimtab.model.secret.SecretLeafNames;
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ListMultimap;
 import dev.trimtab.engine.type.LeafType;
@@ -13,7 +15,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.opendaylight.yangtools.yang.model.api.type.LeafrefTypeDefinition;
 
@@ -23,6 +24,7 @@ final class SecretFinder {
     private static final Pattern PREDICATE_OR_PREFIX = Pattern.compile("\\[[^]]*]|[\\w.-]+:|\\s");
     private static final Pattern DEREF = Pattern.compile("deref\\((.*)\\)(.*)");
 
+    private final SecretLeafNames recogniser = new SecretLeafNames();
     private final Set<SchemaNode> found = new HashSet<>();
 
     /** By the name of the leaf that they lead to. */
@@ -30,27 +32,24 @@ final class SecretFinder {
 
     private final Map<SchemaNode, Set<SchemaNode>> targets = new HashMap<>();
 
-    private final Predicate<SchemaNode> isKnown;
+    private final Predicate<SchemaNode> isAdded;
+    private final Predicate<SchemaNode> isHarmless;
 
-    private SecretFinder(List<SecretNames> known) {
-        isKnown = known.stream().map(SecretNames::finder).reduce(_ -> false, Predicate::or);
+    private SecretFinder(List<VendorSecrets> known) {
+        isAdded = known.stream().map(VendorSecrets::adds).reduce(_ -> false, Predicate::or);
+        isHarmless = known.stream().map(VendorSecrets::clears).reduce(_ -> false, Predicate::or);
     }
 
     static Set<SchemaNode> leaves(SchemaNode root, SecretPaths paths) {
         var finder = new SecretFinder(paths.known());
-        Set<SchemaNode> secret = named(root, paths.secret());
-        if (paths.defaults() || !secret.isEmpty()) {
-            finder.walk(root, secret, named(root, paths.open()), false, paths.defaults());
+        Set<SchemaNode> secret = SecretPaths.findAll(root, paths.secret());
+        boolean byName = paths.defaults() == SecretPaths.Defaults.NAMES_AND_VALUES;
+        if (byName || !secret.isEmpty()) {
+            finder.walk(root, secret, paths.openIn(root), false, byName);
             List.copyOf(finder.found).forEach(finder::addCopies);
             finder.found.removeIf(SchemaNode::isSecretInYang);
         }
         return Set.copyOf(finder.found);
-    }
-
-    private static Set<SchemaNode> named(SchemaNode root, Set<String> paths) {
-        return paths.stream()
-                .flatMap(path -> SecretPaths.find(root, path).stream())
-                .collect(Collectors.toSet());
     }
 
     private void walk(
@@ -60,12 +59,41 @@ final class SecretFinder {
             boolean hasDefaults = byDefault && !open.contains(node);
             if (node.kind() == SchemaNode.Kind.CONTAINER || node.kind() == SchemaNode.Kind.LIST) {
                 walk(node, secret, open, isNamed, hasDefaults);
-            } else if (isNamed || (hasDefaults && isTyped(node) && isKnown.test(node))) {
+            } else if (isNamed || (hasDefaults && isText(node) && isRecognised(node))) {
                 found.add(node);
             } else if (isTyped(node)) {
                 references(node.type()).forEach(path -> leafrefs.put(path.substring(path.lastIndexOf('/') + 1), node));
             }
         }
+    }
+
+    private boolean isRecognised(SchemaNode leaf) {
+        List<String> names = new ArrayList<>(List.of(leaf.module()));
+        leaf.path().elements().forEach(element -> names.add(element.name().substring(element.name().indexOf(':') + 1)));
+        return (recogniser.isSecret(names, textTypes(leaf.type()).toList(), leaf.description(), leaf.isKey())
+                        || isAdded.test(leaf))
+                && !isHarmless.test(leaf);
+    }
+
+    /** A number, a flag or a reference with a secret's name only selects a secret. */
+    static boolean isText(SchemaNode node) {
+        return isTyped(node) && isText(node.type());
+    }
+
+    private static boolean isText(LeafType type) {
+        return type.base() == LeafType.Base.STRING
+                || type.base() == LeafType.Base.BINARY
+                || type.members().stream().anyMatch(SecretFinder::isText);
+    }
+
+    /** The names of the typedefs through which a type takes text. */
+    static Stream<String> textTypes(LeafType type) {
+        return isText(type)
+                ? Stream.concat(
+                        Stream.<TypeDefinition<?>>iterate(type.definition(), Objects::nonNull, step -> step.getBaseType())
+                                .map(step -> step.getQName().getLocalName()),
+                        type.members().stream().flatMap(SecretFinder::textTypes))
+                : Stream.empty();
     }
 
     private static boolean isTyped(SchemaNode node) {

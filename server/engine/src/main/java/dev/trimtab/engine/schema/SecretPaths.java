@@ -1,5 +1,6 @@
 package dev.trimtab.engine.schema;
 
+import java.util.stream.Collectors;
 import com.google.common.base.Splitter;
 import dev.trimtab.model.PathElement;
 import java.util.HashSet;
@@ -10,13 +11,21 @@ import java.util.Set;
 /**
  * What a model's settings call secret, beside the marks in its YANG.
  *
- * @param known the secrets of standards and vendors; none if the settings turn those defaults off
+ * @param known what the vendors' files add to the recogniser
  * @param secret schema paths, in which {@code *} is any node and {@code ...} any number of nodes
  * @param open such paths of nodes that the defaults leave alone
  */
-public record SecretPaths(List<SecretNames> known, Set<String> secret, Set<String> open) {
+public record SecretPaths(Defaults defaults, List<VendorSecrets> known, Set<String> secret, Set<String> open) {
 
-    public static final SecretPaths NONE = new SecretPaths(List.of(), Set.of(), Set.of());
+    /** What is taken for a secret without a mark. */
+    public enum Defaults {
+        NAMES_AND_VALUES,
+        VALUES,
+        NOTHING
+    }
+
+    /** Those of a model without settings, whose YANG marks its secret leaves. */
+    public static final SecretPaths NONE = new SecretPaths(Defaults.VALUES, List.of(), Set.of(), Set.of());
 
     public SecretPaths {
         secret = Set.copyOf(secret);
@@ -24,8 +33,23 @@ public record SecretPaths(List<SecretNames> known, Set<String> secret, Set<Strin
         known = List.copyOf(known);
     }
 
-    public boolean defaults() {
-        return !known.isEmpty();
+    /** The defaults, with no path of their own. */
+    public static SecretPaths byDefault(List<VendorSecrets> known) {
+        return new SecretPaths(Defaults.NAMES_AND_VALUES, known, Set.of(), Set.of());
+    }
+
+    /** The value of the setting {@code default-secrets}. */
+    public boolean hasDefaults() {
+        return defaults != Defaults.NOTHING;
+    }
+
+    /** The nodes at and below which the defaults find nothing. */
+    Set<SchemaNode> openIn(SchemaNode root) {
+        return hasDefaults() ? findAll(root, open) : Set.of(root);
+    }
+
+    static Set<SchemaNode> findAll(SchemaNode root, Set<String> paths) {
+        return paths.stream().flatMap(path -> find(root, path).stream()).collect(Collectors.toSet());
     }
 
     /** The nodes that a path names, from {@code start}. A name without a module stands for that of any module, and {@code ..} for the parent. */

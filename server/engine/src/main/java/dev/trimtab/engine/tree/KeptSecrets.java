@@ -1,5 +1,9 @@
 package dev.trimtab.engine.tree;
 
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodeContainer;
+import org.opendaylight.yangtools.yang.data.api.schema.LeafSetNode;
+import java.util.Optional;
+import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.engine.json.Mask;
 import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.engine.json.Visibility;
@@ -7,7 +11,6 @@ import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.schema.TreeDraft;
-import dev.trimtab.model.Path;
 import dev.trimtab.model.Violation;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -30,10 +33,14 @@ public final class KeptSecrets {
     /** Looks them up before {@code written} is written to {@code at}. */
     public static KeptSecrets of(TreeDraft draft, Instance at, NormalizedNode written) {
         var kept = new KeptSecrets(draft);
-        for (Match secret : SecretLeaves.in(at, written)) {
+        for (Match secret : SecretLeaves.byModel(at, written)) {
             if (Mask.isIn(secret.node())) {
-                kept.keep(secret.instance().id(), secret.instance().path());
+                kept.keep(secret.instance(), draft.read(secret.instance().id()));
             }
+        }
+        if (hasMaskAsText(written)) {
+            SecretLeaves.matching(at, written, leaf -> !leaf.instance().schema().isSecret() && Mask.isTextOf(leaf.node()))
+                    .forEach(kept::keepHeld);
         }
         SchemaNode root = at.schema().root();
         if (root.hasSecretLists()) {
@@ -53,17 +60,37 @@ public final class KeptSecrets {
         return kept;
     }
 
-    private void keep(YangInstanceIdentifier id, Path path) {
-        draft.read(id)
-                .ifPresentOrElse(
-                        node -> present.put(id, node),
-                        () -> violations.add(new Violation(
-                                path,
-                                "secret",
-                                null,
-                                "'" + Mask.TEXT + "' keeps the value that is there, and there is none: write the value"
-                                        + " itself, or leave it out",
-                                null)));
+    private static boolean hasMaskAsText(NormalizedNode node) {
+        if (node instanceof LeafSetNode<?> || !(node instanceof NormalizedNodeContainer<?> container)) {
+            return Mask.isTextOf(node);
+        }
+        for (NormalizedNode child : container.body()) {
+            if (hasMaskAsText(child)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Where no secret is held, a mask that the type takes stays a text, which {@link StrayMasks} judges. */
+    private void keepHeld(Match written) {
+        Instance at = written.instance();
+        Optional<NormalizedNode> held = draft.read(at.id()).filter(node -> HeldSecrets.in(at, node));
+        if (held.isPresent() || Mask.isIn(written.node())) {
+            keep(at, held);
+        }
+    }
+
+    private void keep(Instance at, Optional<NormalizedNode> value) {
+        value.ifPresentOrElse(
+                node -> present.put(at.id(), node),
+                () -> violations.add(new Violation(
+                        at.path(),
+                        "secret",
+                        null,
+                        "'" + Mask.TEXT + "' keeps the value that is there, and there is none: write the value"
+                                + " itself, or leave it out",
+                        null)));
     }
 
     /** One for each place where there is nothing to keep. */

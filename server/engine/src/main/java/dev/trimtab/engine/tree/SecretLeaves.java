@@ -1,5 +1,6 @@
 package dev.trimtab.engine.tree;
 
+import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.engine.json.Fingerprint;
 import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.engine.json.Visibility;
@@ -27,8 +28,13 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 public final class SecretLeaves {
     private SecretLeaves() {}
 
-    /** Those in {@code node}, which stands or is written at {@code at}. Looks only where the model has secrets. */
+    /** Those in {@code node}, which stands or is written at {@code at}: by the model, or by their values. */
     public static List<Match> in(Instance at, NormalizedNode node) {
+        return HeldSecrets.in(at, node) ? matching(at, node, Match::isSecret) : byModel(at, node);
+    }
+
+    /** Those that the model calls secret. Looks only where it has some. */
+    public static List<Match> byModel(Instance at, NormalizedNode node) {
         List<Match> found = new ArrayList<>();
         if (at.schema().hasSecrets()) {
             look(
@@ -67,7 +73,7 @@ public final class SecretLeaves {
     }
 
     /** The leaves and leaf-lists in {@code node} that pass a test, secret or not. */
-    static List<Match> matching(Instance at, NormalizedNode node, Predicate<Match> wanted) {
+    public static List<Match> matching(Instance at, NormalizedNode node, Predicate<Match> wanted) {
         List<Match> found = new ArrayList<>();
         look(at, node, _ -> true, one -> isValue(one) && wanted.test(one), found);
         return found;

@@ -1,5 +1,6 @@
 package dev.trimtab.engine.tree;
 
+import dev.trimtab.model.secret.SecretValues;
 import dev.trimtab.engine.json.Mask;
 import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.engine.schema.Instance;
@@ -11,7 +12,7 @@ import java.util.stream.Stream;
 import org.opendaylight.yangtools.yang.data.api.schema.LeafSetNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
-/** Takes marked secrets out of what is said about a backend. A device's refusal may repeat what it was sent. */
+/** Takes secrets out of what is said about a backend. A device's refusal may repeat what it was sent. */
 public final class SecretText {
 
     /** A shorter value is too often a word of the message. */
@@ -19,10 +20,10 @@ public final class SecretText {
 
     private SecretText() {}
 
-    /** The text without the secret keys in its paths, and without the marked values of a configuration. */
+    /** The text without the secret keys in its paths, without the marked values of a configuration, and without what has the form of a secret. */
     public static String masked(LoadedModel model, NormalizedNode configuration, String text) {
         if (text.isEmpty() || !model.root().hasMarks()) {
-            return text;
+            return SecretValues.masked(text);
         }
         String values = SecretLeaves.marked(Instance.root(model), configuration).stream()
                 .flatMap(leaf ->

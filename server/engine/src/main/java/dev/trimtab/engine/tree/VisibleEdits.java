@@ -1,5 +1,6 @@
 package dev.trimtab.engine.tree;
 
+import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.json.Mask;
 import dev.trimtab.engine.json.SecretKeys;
@@ -89,7 +90,7 @@ public final class VisibleEdits {
             return Optional.empty();
         }
         Instance at = PathResolver.logged(model, path);
-        if (visibility.isUniform() && !at.schema().hasSecrets()) {
+        if (visibility.isUniform() && !mayHaveSecrets(at, edit)) {
             return Optional.of(edit);
         }
         String before = cut(at, edit.before());
@@ -102,9 +103,15 @@ public final class VisibleEdits {
                 : Optional.of(new Edit.Put(path, after, before));
     }
 
+    private static boolean mayHaveSecrets(Instance at, Edit edit) {
+        return at.schema().hasSecrets()
+                || HeldSecrets.mayBeIn(at.schema(), edit.before())
+                || (edit instanceof Edit.Put put && HeldSecrets.mayBeIn(at.schema(), put.json()));
+    }
+
     /** A secret that has changed is told as such, although both of its values look the same. They are the same once they are erased. */
     private boolean changesSecret(Instance at, Edit edit) {
-        if (!at.schema().hasSecrets() || !(edit instanceof Edit.Put put)) {
+        if (!mayHaveSecrets(at, edit) || !(edit instanceof Edit.Put put)) {
             return false;
         }
         var revealing = new VisibleEdits(model, visibility.revealing());

@@ -25,9 +25,7 @@ final class PatternRules {
                 report.add(
                         leaf,
                         e.rule(),
-                        leaf.schema().node().isSecret() || leaf.schema().node().isMarked()
-                                ? e.withoutValue().message()
-                                : e.message(),
+                        Report.isShown(leaf) ? e.message() : e.withoutValue().message(),
                         e.appTag());
             }
         }));

@@ -2,7 +2,6 @@ package dev.trimtab.engine.validation;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.trimtab.engine.json.Mask;
 import dev.trimtab.engine.type.LeafType;
 import dev.trimtab.engine.xpath.XNode;
 import dev.trimtab.engine.xpath.XPathCompiler;
@@ -88,7 +87,7 @@ final class ReferenceRules {
         }
         Reference first = references.getFirst();
         boolean alone = references.size() == 1 && values.isEmpty();
-        String wrong = first.message(node.node().isSecret() || node.node().isMarked() ? Mask.TEXT : text);
+        String wrong = first.message(Report.shown(context));
         String message = alone ? wrong : "fits no type of the union: " + wrong;
         report.add(context, alone ? first.name() : "union", message, APP_TAG);
     }

@@ -1,5 +1,6 @@
 package dev.trimtab.engine.validation;
 
+import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.engine.json.Mask;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.xpath.XNode;
@@ -87,10 +88,11 @@ final class Report {
         return isShown(leaf) ? leaf.text() : Mask.TEXT;
     }
 
-    private static boolean isShown(XNode node) {
+    static boolean isShown(XNode node) {
         return node.value() != null
                 && !node.schema().node().isSecret()
-                && !node.schema().node().isMarked();
+                && !node.schema().node().isMarked()
+                && !HeldSecrets.is(node.schema().node(), Paths.of(node), node.text());
     }
 
     /** Reports a node that is missing, or a list that misses its bound by {@code excess} entries. */

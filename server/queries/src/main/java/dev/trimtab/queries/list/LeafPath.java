@@ -1,5 +1,6 @@
 package dev.trimtab.queries.list;
 
+import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.schema.ChoiceStep;
 import dev.trimtab.engine.schema.Existence;
@@ -144,8 +145,9 @@ record LeafPath(List<SchemaNode> steps) {
                 return isByDefault(parent, step, id) && byDefault(step, index, child, id);
             }
             return switch (step.kind()) {
-                case LEAF -> test.test(node.body());
-                case LEAF_LIST -> Places.values(node).stream().anyMatch(test);
+                // A filter, an order or a column would tell a secret that the leaf holds.
+                case LEAF -> !HeldSecrets.in(step, parent, node) && test.test(node.body());
+                case LEAF_LIST -> !HeldSecrets.in(step, parent, node) && Places.values(node).stream().anyMatch(test);
                 case LIST -> entries(step, node, index, child, id);
                 default -> below((DataContainerNode) node, index + 1, child, inside(id, step));
             };

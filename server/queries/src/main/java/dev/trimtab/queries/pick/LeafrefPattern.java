@@ -108,7 +108,7 @@ final class LeafrefPattern {
         return path.getLocationPath()
                 .flatMap(steps -> follow(steps, leaf))
                 .flatMap(at -> visible.find(at, Content.CONFIG, true).stream().findFirst())
-                .filter(match -> !match.instance().schema().isSecret())
+                .filter(match -> !match.isSecret())
                 .map(LeafrefPattern::text);
     }
 

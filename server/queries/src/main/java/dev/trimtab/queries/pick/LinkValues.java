@@ -54,7 +54,7 @@ record LinkValues(VisibleTarget visible, Supplier<List<VisibleTarget>> all) {
         return ofModel(choices.model())
                 .filter(other -> name(other).equals(choices.target()))
                 .flatMap(other -> matches(other, choices).stream())
-                .filter(match -> !match.instance().schema().isSecret())
+                .filter(match -> !match.isSecret())
                 .map(match ->
                         match.instance().schema().type().canonical(match.node().body()))
                 .sorted()

@@ -98,7 +98,7 @@ record TypeValues(VisibleTarget visible, Instance leaf) {
                 .map(pattern -> visible.find(pattern, Content.CONFIG, false))
                 .orElse(List.of())
                 .stream()
-                .filter(match -> !match.instance().schema().isSecret())
+                .filter(match -> !match.isSecret())
                 .flatMap(match -> values(match)
                         .map(one -> value(match.instance().schema().type().canonical(one), "")))
                 .sorted(Comparator.comparing(PickedValue::value, NaturalOrder::compare))

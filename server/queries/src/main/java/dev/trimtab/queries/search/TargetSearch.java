@@ -1,5 +1,6 @@
 package dev.trimtab.queries.search;
 
+import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.Content;
@@ -93,13 +94,17 @@ final class TargetSearch {
             if (isOver()) {
                 return;
             }
-            if (schema != null && !schema.isKey() && !schema.isSecret()) {
+            if (schema != null && !schema.isKey() && !isSecret(schema, at, child)) {
                 member(at, schema, child);
                 if (hits.hasColon() && schema.name().equals("address") && child.body() instanceof String address) {
                     addressWithPort(at, container, address);
                 }
             }
         }
+    }
+
+    private static boolean isSecret(SchemaNode schema, Place parent, DataContainerChild child) {
+        return schema.isSecret() || (schema.children().isEmpty() && HeldSecrets.in(schema, parent.entry(), child));
     }
 
     /** Finds the leaves {@code address} and {@code port} of one node by what people write for both, such as {@code 192.0.2.1:830}. */

@@ -262,7 +262,6 @@ public final class ChangeSets {
         return set.with(change -> {
             Operation operation = change.operation();
             return find(owner, set.id(), operation.target())
-                    .filter(target -> target.model().root().hasSecrets())
                     .map(target -> change.shown(
                             ResolvedOperation.of(target.model(), operation, Optional.of(target))
                                     .masked(target.visibility()),

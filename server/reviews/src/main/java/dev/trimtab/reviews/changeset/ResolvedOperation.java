@@ -3,6 +3,7 @@ package dev.trimtab.reviews.changeset;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.engine.json.JsonWriter;
@@ -122,8 +123,7 @@ record ResolvedOperation(
 
     /** Fingerprints of the secrets that are masked in {@link #standing}. */
     Map<String, Long> secrets(Optional<VisibleTarget> present) {
-        return present.filter(
-                        target -> at.schema().hasSecrets() && target.model().equals(model))
+        return present.filter(target -> target.model().equals(model))
                 .<Map<String, Long>>flatMap(target -> target.view()
                         .snapshot()
                         .read(at.id())
@@ -225,8 +225,7 @@ record ResolvedOperation(
     }
 
     private boolean keepsSecrets() {
-        return at.schema().hasSecrets()
-                && operation.value() instanceof Value.Json(byte[] json, boolean _)
+        return operation.value() instanceof Value.Json(byte[] json, boolean _)
                 && new String(json, UTF_8).contains(Mask.TEXT);
     }
 
@@ -235,7 +234,8 @@ record ResolvedOperation(
         if (SecretKeys.hiddenEntry(model.root(), at.path(), reader::reveals).isPresent()) {
             return with(SecretKeys.masked(model.root(), at.path()), new Value.Json(Mask.JSON.getBytes(UTF_8), true));
         }
-        if (!at.schema().hasSecrets() || !(operation.value() instanceof Value.Json(byte[] _, boolean strict))) {
+        if (!(operation.value() instanceof Value.Json(byte[] json, boolean strict))
+                || !(at.schema().hasSecrets() || HeldSecrets.inJson(model, at, new String(json, UTF_8)))) {
             return operation;
         }
         var options = new JsonWriter.Options(strict, false, Content.CONFIG, 0);

@@ -1,5 +1,7 @@
 package dev.trimtab.reviews.changeset;
 
+import dev.trimtab.model.secret.SecretValues;
+import dev.trimtab.engine.json.Mask;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import dev.trimtab.core.authz.Action;
@@ -147,9 +149,14 @@ final class Reviews {
     /** A secret that is written counts as changed, whatever its value: otherwise a restoration would confirm a guess. */
     private static boolean showsChangeOfSecret(TargetId target, Instance at, Preview preview) {
         TargetChange change = preview.changes().get(target);
-        return at.schema().hasSecrets()
-                && change != null
-                && change.edits().stream().anyMatch(edit -> ResolvedOperation.leads(at.path(), edit.path()));
+        return change != null
+                && change.edits().stream()
+                        .filter(edit -> at.schema().hasSecrets() || hasMask(edit))
+                        .anyMatch(edit -> ResolvedOperation.leads(at.path(), edit.path()));
+    }
+
+    private static boolean hasMask(Edit edit) {
+        return edit instanceof Edit.Put put && (put.json().contains(Mask.JSON) || SecretValues.areIn(put.json()));
     }
 
     /** An operation in its place; empty where the preview has no such place. */

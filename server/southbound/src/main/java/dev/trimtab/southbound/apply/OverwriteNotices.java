@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.apply;
 
+import dev.trimtab.engine.schema.HeldSecrets;
 import com.google.common.base.Ascii;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.log.Table;
@@ -107,6 +108,7 @@ public final class OverwriteNotices {
     private String value(Overwritten.Node node, DeliveryPlan plan) {
         Instance at = PathResolver.logged(plan.to().model(), node.path());
         boolean isSecret = at.schema().hasSecrets()
+|| HeldSecrets.mayBeIn(at.schema(), node.text())
                 || plan.reads().hashed(context.policy()).contains(at);
         return switch (node.kind()) {
             case VALUE -> isSecret ? "different" : Ascii.truncate(node.text(), VALUE_MAX, "...");

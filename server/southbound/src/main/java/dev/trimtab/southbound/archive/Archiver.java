@@ -56,10 +56,6 @@ public final class Archiver {
     private static final Backoff RETRY = new Backoff(PAUSE, Duration.ofHours(1));
     private static final int CORRECTED_MAX = 1000;
 
-    private static final LoadingCache<LoadedModel, Boolean> HAS_PASSWORD = CacheBuilder.newBuilder()
-            .weakKeys()
-            .build(CacheLoader.from(model -> SecretPaths.find(model.root(), PathElement.ANY_DEPTH).stream()
-                    .anyMatch(DeviceAccounts::isPassword)));
 
     private final BackendContext context;
     private final Backend backend;
@@ -128,25 +124,14 @@ public final class Archiver {
         if (!context.id().isDefault() && context.settings().backends().size() > 1) {
             return Optional.of("of several backends, only that of 'connection' is archived");
         }
-        if (!context.isIncluded(configuration) && lacksMarks(configuration.model())) {
-            return Optional.of("the archive starts when the model's secrets are marked; see 'trimtab models secrets'");
+        SecretPaths secrets = configuration.model().secretPaths();
+        if (!secrets.hasDefaults() && secrets.secret().isEmpty()) {
+            return Optional.of("the archive is turned off, because the model has default-secrets false and marks no secret;"
+                    + " 'trimtab models secrets " + configuration.model().id().name() + "' turns both on");
         }
         return archive.isWritable()
                 ? Optional.empty()
                 : Optional.of("the archive starts when all nodes of the cluster are upgraded");
-    }
-
-    /**
-     * Whether a model has passwords, but marks no secrets. The default marks cover only the models of standards and vendors, so in any
-     * other model passwords could be archived in the clear.
-     */
-    private static boolean lacksMarks(LoadedModel model) {
-        SecretPaths secrets = model.secretPaths();
-        return secrets.secret().isEmpty()
-                && (!secrets.defaults()
-                        || (secrets.open().isEmpty()
-                                && !model.root().hasSecrets()
-                                && HAS_PASSWORD.getUnchecked(model)));
     }
 
     /** Adds the users whom the device's events have named before the running comparison. */

@@ -1,5 +1,7 @@
 package dev.trimtab.southbound.drift;
 
+import dev.trimtab.model.secret.SecretValues;
+import dev.trimtab.engine.schema.HeldSecrets;
 import com.google.common.collect.Lists;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.log.BackendId;
@@ -69,7 +71,7 @@ public record Corrections(Audit audit, Principal timer) {
     private static String delivered(Overwritten.Node node, Instance at, HashedLeaves hashed) {
         return switch (node.kind()) {
             case VALUE ->
-                (at.schema().hasSecrets() || at.schema().isInSecretList() || hashed.contains(at)
+                (at.schema().hasSecrets() || at.schema().isInSecretList() || hashed.contains(at) || HeldSecrets.mayBeIn(at.schema(), node.text())
                                 ? "another secret"
                                 : node.text())
                         + " on the device";
@@ -87,10 +89,11 @@ public record Corrections(Audit audit, Principal timer) {
     private static String overwritten(Edit edit, Instance at, HashedLeaves hashed) {
         String before = edit.before();
         boolean isOpen = !at.schema().hasSecrets()
+&& !HeldSecrets.mayBeIn(at.schema(), before)
                 && !hashed.contains(at)
                 && (Nodes.isValue(at.schema()) || edit instanceof Edit.Delete);
         return before == null
                 ? "missing"
-                : isOpen || ReportedDrift.isDescription(edit, at.schema()) ? before : "different";
+                : isOpen || ReportedDrift.isDescription(edit, at.schema()) ? SecretValues.masked(before) : "different";
     }
 }

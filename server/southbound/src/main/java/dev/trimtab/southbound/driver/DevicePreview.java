@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.driver;
 
+import dev.trimtab.engine.schema.HeldSecrets;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.google.common.collect.Maps;
@@ -536,7 +537,7 @@ public final class DevicePreview {
     private String shown(Path path, String json) {
         HashedLeaves hashed = planner.reads().hashed(state().policy());
         return Nodes.instance(present.model(), path)
-                        .filter(at -> at.schema().hasSecrets() || at.schema().isInSecretList() || hashed.contains(at))
+                        .filter(at -> at.schema().hasSecrets() || at.schema().isInSecretList() || hashed.contains(at) || HeldSecrets.inJson(present.model(), at, json))
                         .isPresent()
                 ? Mask.JSON
                 : json;

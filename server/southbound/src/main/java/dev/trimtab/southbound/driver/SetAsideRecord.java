@@ -80,7 +80,7 @@ public record SetAsideRecord(List<Entry> entries, List<Overlay> overlays) {
                             model, intended.root(), sent.configuration().root())
                     .stream()
                     .flatMap(edit -> Nodes.at(sent.configuration(), edit.path()).stream())
-                    .flatMap(node -> SecretLeaves.in(node.instance(), node.node()).stream())
+                    .flatMap(node -> SecretLeaves.byModel(node.instance(), node.node()).stream())
                     .filter(secret -> secret.instance().schema().hasWriteOnly())
                     .<Edit>map(secret -> new Edit.Delete(secret.instance().path(), ""))
                     .toList();

@@ -24,7 +24,7 @@ record Trial(BackendContext context, Backend backend) {
             return objection(operations);
         }
         SchemaNode root = present.model().root();
-        if (root.hasReadableSecrets() && change.edits().stream().anyMatch(edit -> hidesSecret(edit, root))) {
+        if (change.edits().stream().anyMatch(edit -> hidesSecret(edit, root))) {
             return unknown("the change has secrets that you may not see");
         }
         Revision base = context.log().previous(present.target(), change.revision());
@@ -47,12 +47,12 @@ record Trial(BackendContext context, Backend backend) {
         }
     }
 
-    /** Whether a change has a write-only secret. Nobody may see that value, so adapters get the mask instead. */
+    /** Whether an edit has a masked secret. A write-only one does not count: nobody may see that value, so adapters get the mask instead. */
     private static boolean hidesSecret(Edit edit, SchemaNode root) {
         return edit instanceof Edit.Put put
                 && put.json().contains(Mask.JSON)
                 && root.descendant(put.path())
-                        .map(SchemaNode::hasReadableSecrets)
+                        .map(node -> node.hasReadableSecrets() || !node.hasWriteOnly())
                         .orElse(true);
     }
 

@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.preview;
 
+import dev.trimtab.engine.schema.HeldSecrets;
 import com.google.common.base.Ascii;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Lineage;
@@ -86,7 +87,7 @@ record KnownDrift(BackendController backend, Drift drift) {
         String text;
         if (value == null) {
             text = "writes " + place + ", which somebody has deleted at the backend";
-        } else if (Nodes.isValue(at.schema()) && !at.schema().hasSecrets()) {
+        } else if (Nodes.isValue(at.schema()) && !at.schema().hasSecrets() && !HeldSecrets.mayBeIn(at.schema(), value)) {
             text = "overwrites " + place + ", which somebody has set to " + Ascii.truncate(value, VALUE_MAX, "...")
                     + " at the backend";
         } else {

@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.service;
 
+import dev.trimtab.model.secret.SecretValues;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Operation;
@@ -123,7 +124,8 @@ public record BackendDrift(Backends backends, ReadService reads) {
         SchemaNode node = PathResolver.resolve(visible.model(), unfit.path()).schema();
         return visible.isWhole()
                 && visible.visibility().visible(unfit.path())
-                && (!node.hasSecrets() || ReportedDrift.isDescription(unfit, node));
+                && !SecretValues.areIn(unfit.toString())
+                && (!(node.hasSecrets() || node.hasContent()) || ReportedDrift.isDescription(unfit, node));
     }
 
     private static Map<Path, String> defaults(VisibleTarget visible, Drift found) {

@@ -1,5 +1,11 @@
 package dev.trimtab.adapter.kit.objects;
 
+import dev.trimtab.engine.json.Jackson;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.core.JsonPointer;
+import java.util.ArrayList;
+import java.util.List;
+import dev.trimtab.model.secret.SecretDocuments;
 import dev.trimtab.engine.schema.SchemaNode;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +27,19 @@ record SecretMembers(@Nullable SchemaNode model) {
                         .map(node -> node.child(member))
                         .map(SchemaNode::hasSecrets)
                         .orElse(true);
+    }
+
+    /** Whether the names that lead to a part of a body, or what it holds, are those of a secret, whatever the client says. */
+    static boolean looksSecret(JsonPointer part, JsonNode body) {
+        List<String> names = new ArrayList<>();
+        JsonNode node = body;
+        for (JsonPointer rest = part; !rest.matches(); rest = rest.tail()) {
+            if (!node.isArray()) {
+                names.add(SecretDocuments.nameOf(rest.getMatchingProperty(), node.path("name").textValue()));
+            }
+            node = node.isArray() ? node.path(rest.getMatchingIndex()) : node.path(rest.getMatchingProperty());
+        }
+        return !node.isMissingNode() && SecretDocuments.areIn(names, Jackson.JSON.convertValue(node, Object.class));
     }
 
     private static boolean decides(SystemClient client) {

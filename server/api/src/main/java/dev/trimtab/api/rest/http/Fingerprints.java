@@ -20,9 +20,7 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 public record Fingerprints(Supplier<HashFunction> keyed) {
     /** Empty for an object that is too large. */
     public OptionalLong of(VisibleTarget target, Instance at) {
-        NormalizedNode node = at.schema().hasSecrets()
-                ? target.view().read(at.id(), Content.CONFIG).orElse(null)
-                : null;
+        NormalizedNode node = target.view().read(at.id(), Content.CONFIG).orElse(null);
         return withSecrets(target.configured(at), target, at, node);
     }
 

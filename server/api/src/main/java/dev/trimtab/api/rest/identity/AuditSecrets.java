@@ -1,5 +1,6 @@
 package dev.trimtab.api.rest.identity;
 
+import dev.trimtab.model.secret.SecretValues;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -43,6 +44,7 @@ record AuditSecrets(List<SchemaNode> roots) {
         Matcher correction = CORRECTION.matcher(text);
         String masked =
                 correction.matches() && hasSecret(correction.group(2)) ? correction.group(1) + "different" : text;
+        masked = SecretValues.masked(masked);
         for (SchemaNode root : roots) {
             masked = SecretKeys.masked(root, masked);
         }

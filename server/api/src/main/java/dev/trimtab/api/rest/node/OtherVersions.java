@@ -1,5 +1,6 @@
 package dev.trimtab.api.rest.node;
 
+import dev.trimtab.engine.schema.HeldSecrets;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import dev.trimtab.core.candidate.OtherVersion;
@@ -87,14 +88,16 @@ public final class OtherVersions {
         TargetSnapshot shown = cache.getIfPresent(snapshot);
         if (shown == null || !shown.model().id().equals(version.id())) {
             shown = version.show(snapshot, visibleRoot(target));
-            cache.put(snapshot, shown);
+            if (!HeldSecrets.in(Instance.root(target.model()), snapshot.root())) {
+                cache.put(snapshot, shown); // it is the same for all readers
+            }
         }
         return shown;
     }
 
     private static boolean seesAll(VisibleTarget target) {
         return target.visibility().seesAllOf(Path.ROOT)
-                && !target.model().root().hasSecrets();
+                && !new Match(Instance.root(target.model()), target.view().snapshot().root()).hasSecrets();
     }
 
     /** Rights are rules over the paths of the target's own model, so what is hidden is taken out before the migration. */

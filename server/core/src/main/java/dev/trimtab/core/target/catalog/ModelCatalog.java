@@ -92,8 +92,9 @@ public final class ModelCatalog {
                 leaf(leaves, Path.parse("/default-secrets"))
                                 .map(Boolean::parseBoolean)
                                 .orElse(true)
-                        ? Vendors.secrets(vendor(leaves))
-                        : List.of(),
+                        ? SecretPaths.Defaults.NAMES_AND_VALUES
+                        : SecretPaths.Defaults.NOTHING,
+                Vendors.secrets(vendor(leaves)),
                 Set.copyOf(leaves.getOrDefault(Path.parse("/secret-path"), List.of())),
                 Set.copyOf(leaves.getOrDefault(Path.parse("/public-path"), List.of())));
     }

@@ -57,7 +57,7 @@ public final class ModelOperations {
     private static ObjectNode members(
             SecretPaths secrets, Map<String, String> waivers, List<ModelSettings.Move> moves) {
         ObjectNode members = JsonNodeFactory.instance.objectNode();
-        members.put("default-secrets", secrets.defaults());
+        members.put("default-secrets", secrets.hasDefaults());
         secrets.secret().stream()
                 .sorted()
                 .forEach(path -> members.withArrayProperty("secret-path").add(path));

@@ -1,5 +1,6 @@
 package dev.trimtab.feature.alarms;
 
+import dev.trimtab.feature.alarms.source.SecretRuleAlarms;
 import com.google.common.base.Suppliers;
 import dev.trimtab.access.credentials.ServerCredentials;
 import dev.trimtab.access.policy.AlarmRights;
@@ -138,6 +139,7 @@ public final class AlarmsFeature implements Feature {
                 new RuleAlarms(targets, () -> configured().rules()),
                 new SubscriptionAlarms(targets, backends::hasTooMuchState, this::stateOfRules),
                 compliance,
+                new SecretRuleAlarms(targets, kernel.transactions().admission()),
                 new SettingsAlarms(targets, kernel.models(), this::configured, compliance),
                 new PoolAlarms(targets, network),
                 new DeviceAlarms(targets, network),

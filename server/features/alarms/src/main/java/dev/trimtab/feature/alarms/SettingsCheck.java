@@ -67,7 +67,7 @@ record SettingsCheck(
                         "alarm rule " + rule.name(),
                         entry("rule", rule.name()),
                         Set.of(rule.leaves().path()),
-                        false,
+                        RulePaths.Use.SHOWS,
                         rule::isFor))
                 .toList();
     }
@@ -176,7 +176,7 @@ record SettingsCheck(
     private Optional<String> problem(AlarmRule rule) {
         List<LoadedModel> versions = versions(rule.model());
         if (versions.isEmpty()
-                || versions.stream().anyMatch(model -> rule.leaf(model).isPresent())) {
+                || versions.stream().anyMatch(model -> rule.leaf(model).filter(leaf -> !leaf.isSecret() && !leaf.isInSecretList()).isPresent())) {
             return Optional.empty();
         }
         String leaf = rule.raises().needsNumbers()

@@ -72,7 +72,7 @@ final class DeviceReader {
                     Path path = match.instance().path();
                     String value = Finding.printable(match.node().body().toString(), TEXT_MAX)
                             .strip();
-                    if ((!leaf.isSecret() || target.visibility().reveals(path))
+                    if ((!match.isSecret() || target.visibility().reveals(path))
                             && (!name.equals("enabled") || OFF.contains(value.toLowerCase(Locale.ROOT)))) {
                         values.add(Map.entry(new Path(path.elements().subList(0, shared)), value));
                     }

@@ -49,6 +49,7 @@ record LoopSettings(SystemSection<SortedMap<String, Loop>> section) implements A
                 name + " of loop " + loop.name(),
                 loop.path(),
                 Set.of(leaves.path()),
+                RulePaths.Use.GUARDS_VALUES,
                 (target, _) -> targets.contains(target));
     }
 }

@@ -1,5 +1,6 @@
 package dev.trimtab.feature.rollouts;
 
+import dev.trimtab.engine.schema.HeldSecrets;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
@@ -35,12 +36,9 @@ record RolloutGuard(ReadService reads) implements Library.Guard {
                             Action.READ,
                             Configurations.target(place.path("target").asText()))
                     .model();
-            return hasSecret(
-                    PathResolver.resolve(
-                                    model,
-                                    Configurations.path(place.path("path").asText()))
-                            .schema(),
-                    value);
+            var at = PathResolver.resolve(
+                    model, Configurations.path(place.path("path").asText()));
+            return hasSecret(at.schema(), value) || HeldSecrets.inJson(model, at, value.toString());
         } catch (FailureException _) {
             return false; // the plan names a wrong place
         }

@@ -63,7 +63,7 @@ public final class RolloutsFeature implements Feature {
         schedules = new Schedules(kernel, workflows, all, orders, subjects);
         own = new RolloutAlarms(workflows, kernel.targets(), subjects.verifications, kernel.clock());
         losses = new LossAlarms(kernel, backends);
-        alarms = List.of(new ReleaseAlarms(kernel.targets()), own, losses);
+        alarms = List.of(new ReleaseAlarms(kernel.targets()), new OpenValueAlarms(kernel.targets()), own, losses);
     }
 
     @Override

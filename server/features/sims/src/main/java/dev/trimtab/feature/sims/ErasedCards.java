@@ -118,7 +118,7 @@ final class ErasedCards {
         return target.view()
                 .snapshot()
                 .read(at.id())
-                .filter(node -> !SecretLeaves.in(at, node).isEmpty())
+                .filter(node -> !SecretLeaves.byModel(at, node).isEmpty())
                 .isPresent();
     }
 

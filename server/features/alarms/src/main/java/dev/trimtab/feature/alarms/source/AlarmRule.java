@@ -100,8 +100,7 @@ public record AlarmRule(
         return leaves.in(in)
                 .filter(leaf -> !isOfAlarms
                         && !leaf.config()
-                        && !leaf.isSecret()
-                        && !leaf.isInSecretList()
+                        && !leaf.isSecretInYang()
                         && raises.fits(leaf));
     }
 }

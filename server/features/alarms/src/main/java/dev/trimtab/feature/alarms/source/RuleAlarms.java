@@ -1,5 +1,6 @@
 package dev.trimtab.feature.alarms.source;
 
+import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.api.rest.http.Urls;
 import dev.trimtab.core.authz.RulePattern;
 import dev.trimtab.core.feed.TargetChanges.Aspect;
@@ -52,7 +53,7 @@ public final class RuleAlarms implements AlarmSource {
 
     @Override
     public void check(Findings findings) {
-        // Beside the rules, the settings mark secrets, which no rule may watch.
+        // Beside the rules, the settings mark secrets, which no alarm may name.
         Revision settings = targets.require(TargetId.SYSTEM).snapshot().revision();
         List<AlarmRule> now = rules.get();
         found.check(now.isEmpty() ? now : List.of(now, settings), (view, own) -> check(now, view, own), findings);
@@ -74,12 +75,13 @@ public final class RuleAlarms implements AlarmSource {
             if (!rule.lasts().holds(leaf, value.text())) {
                 continue;
             }
-            AlarmId id = RULE.at(Resource.of(target, value.path()), rule.name());
+            Path place = SecretKeys.masked(view.model().root(), value.path());
+            AlarmId id = RULE.at(Resource.of(target, place), rule.name());
             if (rule.raises().holds(leaf, value.text()) || findings.isRaised(id)) {
                 // Without the value, which would change the alarm at each poll.
-                String text = (rule.text() + " " + value.path() + " " + rule.raises()).strip();
+                String text = (rule.text() + " " + place + " " + (leaf.isSecret() ? "" : rule.raises())).strip();
                 String page = "/targets/" + target + "?path="
-                        + Urls.encode(entryOf(value.path()).toString());
+                        + Urls.encode(entryOf(place).toString());
                 findings.raise(
                         new Finding(id, rule.severity(), text).mendedAt(page).after(rule.duration()));
             }

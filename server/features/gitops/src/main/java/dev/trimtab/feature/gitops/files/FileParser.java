@@ -1,5 +1,6 @@
 package dev.trimtab.feature.gitops.files;
 
+import dev.trimtab.engine.schema.HeldSecrets;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.git.AdapterHeader;
@@ -166,9 +167,9 @@ final class FileParser {
         };
     }
 
-    /** What only the model's settings mark may be plain text: the file may be older than the mark. */
+    /** What only the model's settings or its value make secret may be plain text: the file may be older than the mark. */
     private JsonNode leaf(SchemaNode leaf, Path path, Node node) {
-        if ((leaf.isSecret() || leaf.isMarked()) && Merge.isMask(node.json())) {
+        if ((leaf.isSecret() || leaf.isMarked() || leaf.canHoldSecret()) && Merge.isMask(node.json())) {
             return node.json();
         }
         Optional<JsonNode> opened = opened(leaf, path, node);
@@ -180,7 +181,7 @@ final class FileParser {
             throw new DocumentException(node.line(), "a secret must be sealed; use " + command(path));
         }
         JsonNode value = References.isReference(leaf, node) ? references.read(path, node) : plain(leaf, node);
-        if (leaf.isMarked()) {
+        if (leaf.isMarked() || HeldSecrets.inLeaf(leaf, path, value)) {
             sealed.put(path, new ParsedFile.Secret(value, null));
         }
         return value;

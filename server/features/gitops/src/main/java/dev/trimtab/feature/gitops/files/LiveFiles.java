@@ -1,5 +1,7 @@
 package dev.trimtab.feature.gitops.files;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.engine.schema.HeldSecrets;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.claims.Claims;
 import dev.trimtab.claims.NodeKey;
@@ -151,10 +153,23 @@ public record LiveFiles(VisibleTarget visible, Claims claims) {
     }
 
     /** Whether a path names a leaf whose value is secret. */
-    public boolean isSecret(Path path) {
+    private boolean isSecret(Path path) {
         return root().descendant(path)
                 .filter(schema -> Values.isLeaf(schema) && schema.isSecret() && !schema.isKey())
                 .isPresent();
+    }
+
+    /** Whether a leaf is secret on one side of a merge. */
+    public boolean isSecret(Merge.Place place) {
+        return root().descendant(place.path())
+                .filter(schema -> Values.isLeaf(schema) && !schema.isKey())
+                .filter(schema -> isSecret(schema, place.path(), place.ours()) || isSecret(schema, place.path(), place.theirs()))
+                .isPresent();
+    }
+
+    /** Whether a leaf is secret with this value. A reader who may not see that value has the mask. */
+    static boolean isSecret(SchemaNode leaf, Path path, @Nullable JsonNode value) {
+        return leaf.isSecret() || (value != null && (Merge.isMask(value) || HeldSecrets.inLeaf(leaf, path, value)));
     }
 
     /** The content of the file with this top; null if there is no such entry. */

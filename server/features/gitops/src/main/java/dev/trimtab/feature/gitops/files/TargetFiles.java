@@ -1,5 +1,6 @@
 package dev.trimtab.feature.gitops.files;
 
+import dev.trimtab.engine.schema.HeldSecrets;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.DecimalNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -138,7 +139,7 @@ public final class TargetFiles {
         SchemaNode schema = name.equals(Layout.REST) ? root : lists.get(folderOf(name));
         try {
             return schema != null
-                    && schema.hasMarks()
+&& (schema.hasMarks() || HeldSecrets.mayBeIn(schema, text(files.get(name))))
                     && parse(name, schema, text(files.get(name))).hasPlainSecrets();
         } catch (DocumentException | FileException _) {
             return false;
@@ -409,7 +410,7 @@ public final class TargetFiles {
             return References.to(referred);
         }
         if (Values.isLeaf(schema)) {
-            return schema.isSecret() || schema.isMarked()
+            return schema.isSecret() || schema.isMarked() || HeldSecrets.inLeaf(schema, path, value)
                     ? sealed(SealingKeys.leaf(schema, path), value, known.get(path))
                     : readable(schema, value);
         }
@@ -417,7 +418,7 @@ public final class TargetFiles {
             return Values.array(value.valueStream()
                     .map(entry -> written(
                             schema,
-                            schema.hasSecrets() || !references.isEmpty() ? Values.entry(schema, path, entry) : path,
+                            Values.entry(schema, path, entry),
                             entry,
                             known,
                             references))

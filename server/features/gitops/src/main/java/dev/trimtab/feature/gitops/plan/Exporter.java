@@ -162,7 +162,7 @@ public record Exporter(ReadService reads, Authorities authorities, SealingKeys k
         String name = Layout.file(live.root(), top);
         ObjectNode content = Objects.requireNonNull(live.read(top));
         boolean isMasked = !hidden.isEmpty()
-                || (live.root().hasSecrets() && content.toString().contains(Mask.JSON));
+                || content.toString().contains(Mask.JSON);
         if (isMasked) {
             export.masked().add(live.target());
         }

@@ -163,7 +163,7 @@ public record Planner(
             if (place.theirs() == null && !partial.isEmpty()) {
                 throw new FileException(partial);
             }
-            if (place.ours() != null && place.theirs() != null && live.isSecret(place.path())) {
+            if (place.ours() != null && place.theirs() != null && live.isSecret(place)) {
                 plan.notes().secrets().add(new Place(live.target(), files.masked(place.path())));
             }
             return isInsideItsStep(authority, live.target(), place) ? Merge.Choice.OURS : Merge.Choice.THEIRS;
@@ -184,7 +184,7 @@ public record Planner(
     /** Whether the reader cannot tell if the configuration has the value of the files. */
     private static boolean isUnknown(LiveFiles live, Merge.Place place) {
         boolean isMasked = place.ours() != null
-                && live.isSecret(place.path())
+                && live.isSecret(place)
                 && !live.visible().visibility().reveals(place.path());
         return isMasked || !live.wouldShow(place.path());
     }

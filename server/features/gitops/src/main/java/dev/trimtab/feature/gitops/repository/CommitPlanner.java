@@ -229,7 +229,7 @@ final class CommitPlanner {
                     noteNotApplied(live, place.path());
                     return Merge.Choice.OURS;
                 }
-                if (choice == Merge.Choice.THEIRS && place.theirs() == null && live.isSecret(place.path())) {
+                if (choice == Merge.Choice.THEIRS && place.theirs() == null && live.isSecret(place)) {
                     deletedSecrets.add(place.path());
                 }
                 return choice;

@@ -2,7 +2,6 @@ package dev.trimtab.feature.gitops.repository;
 
 import com.google.common.collect.Maps;
 import dev.trimtab.engine.schema.MarkedSecrets;
-import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.feature.gitops.files.TargetFiles;
 import dev.trimtab.feature.gitops.settings.RepositorySettings;
 import dev.trimtab.model.TargetId;
@@ -14,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the files of a repository that have marked secrets as plain text. It reads only what has changed. One thread looks; any may ask. */
+/** Finds the files of a repository that have secrets as plain text. It reads only what has changed. One thread looks; any may ask. */
 final class PlainSecrets {
 
     private final Services services;
@@ -40,7 +39,6 @@ final class PlainSecrets {
             services.targets()
                     .find(target)
                     .map(view -> view.model().root())
-                    .filter(SchemaNode::hasMarks)
                     .ifPresent(root -> look(target, checkout.files(target, root), root.marks(), now));
         }
         known = now;

@@ -207,7 +207,7 @@ record Refusals(Command command, Authorizer authorizer) {
         if (!slot.isLeaf()) {
             return which + " position";
         }
-        return mayRead(target, slot.at().path()) && !slot.at().schema().isSecret()
+        return mayRead(target, slot.at().path()) && !slot.isSecret(value)
                 ? "'" + Ascii.truncate(value, 80, "...") + "'"
                 : which + " value";
     }

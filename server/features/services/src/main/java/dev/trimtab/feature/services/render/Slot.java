@@ -2,6 +2,7 @@ package dev.trimtab.feature.services.render;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.claims.Claim;
 import dev.trimtab.claims.NodeKey;
 import dev.trimtab.engine.failure.FailureException;
@@ -48,6 +49,11 @@ record Slot(NodeKey key, Instance at) {
 
     boolean isLeaf() {
         return at.schema().kind() == SchemaNode.Kind.LEAF;
+    }
+
+    /** Whether the model calls it secret, or this value of it is one. */
+    boolean isSecret(String value) {
+        return at.schema().isSecret() || HeldSecrets.is(at.schema(), at.path(), value);
     }
 
     boolean hasChildren() {

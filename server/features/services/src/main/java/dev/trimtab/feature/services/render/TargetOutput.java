@@ -294,7 +294,7 @@ final class TargetOutput {
                                         last.resolution().claims().all().contains(claim),
                                         target,
                                         claim.node().path(),
-                                        slot.at().schema().isSecret()
+                                        slot.isSecret(claim.node().value().orElse(claim.value()))
                                                 ? null
                                                 : slot.isLeaf()
                                                         ? claim.value()

@@ -109,7 +109,7 @@ record StatusDetails(Kernel kernel, Principal reader, InstanceStatus status) {
         SchemaNode schema = leaf.instance().schema();
         Stream<? extends NormalizedNode> nodes =
                 leaf.node() instanceof LeafSetNode<?> all ? all.body().stream() : Stream.of(leaf.node());
-        return nodes.filter(_ -> !schema.isSecret()).map(node -> schema.type().canonical(node.body()));
+        return nodes.filter(_ -> !leaf.isSecret()).map(node -> schema.type().canonical(node.body()));
     }
 
     /** What the instance has made of the leaves that the reason names. */
@@ -136,7 +136,7 @@ record StatusDetails(Kernel kernel, Principal reader, InstanceStatus status) {
         int start = status.instance().entry().length() + 1;
         return leaves.stream()
                 .map(leaf -> leaf.instance().path().toString().substring(start)
-                        + (leaf.instance().schema().isSecret()
+                        + (leaf.isSecret()
                                 ? ""
                                 : " = " + Ascii.truncate(values(leaf).collect(Collectors.joining(" ")), 80, "...")))
                 .sorted()

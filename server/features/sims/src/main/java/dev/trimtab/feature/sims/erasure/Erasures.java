@@ -219,7 +219,7 @@ public final class Erasures {
                 .filter(place -> root != null && Nodes.isKnown(model, place))
                 .map(place -> PathResolver.logged(model, place))
                 .flatMap(at -> NormalizedNodes.findNode(root, at.id()).stream()
-                        .flatMap(node -> SecretLeaves.in(at, node).stream()))
+                        .flatMap(node -> SecretLeaves.byModel(at, node).stream()))
                 .findFirst();
     }
 

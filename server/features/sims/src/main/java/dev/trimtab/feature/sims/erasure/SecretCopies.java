@@ -159,7 +159,7 @@ final class SecretCopies {
     }
 
     private static Stream<Match> secrets(TargetSnapshot snapshot) {
-        return SecretLeaves.in(Instance.root(snapshot.model()), snapshot.root()).stream();
+        return SecretLeaves.byModel(Instance.root(snapshot.model()), snapshot.root()).stream();
     }
 
     /** Those before and after a change. */
@@ -182,7 +182,7 @@ final class SecretCopies {
         }
         Instance at = PathResolver.logged(model, path);
         return at.schema().hasSecrets()
-                ? SecretLeaves.in(at, TreeEdits.decode(model, at, json)).stream()
+                ? SecretLeaves.byModel(at, TreeEdits.decode(model, at, json)).stream()
                 : Stream.empty();
     }
 

@@ -72,7 +72,7 @@ record BindingCheck(SystemSection<Bindings> section, Models models) implements A
                         "a " + list + " of model " + one.getKey(),
                         Path.parse("/system/telemetry").child(list),
                         one.getValue(),
-                        false,
+                        RulePaths.Use.SHOWS,
                         (_, model) -> model.name().equals(one.getKey())));
     }
 
@@ -86,13 +86,13 @@ record BindingCheck(SystemSection<Bindings> section, Models models) implements A
         List<Violation> violations = new ArrayList<>();
         after.dials().stream()
                 .filter(dial -> !before.dials().contains(dial))
-                .forEach(dial -> problem(dial.leaf(), Dial::canShow, "a config false number or boolean", others(dial))
+                .forEach(dial -> problem(dial.leaf(), leaf -> Dial.canShow(leaf) && isOpen(leaf), "a config false number or boolean", others(dial))
                         .ifPresent(problem -> violations.add(violation("dial", dial.leaf(), problem))));
         after.scrapes().stream()
                 .filter(scrape -> !before.scrapes().contains(scrape))
                 .forEach(scrape -> problem(
                                 scrape.leaf(),
-                                leaf -> !leaf.isSecret() && !leaf.isInSecretList(),
+                                BindingCheck::isOpen,
                                 "a leaf that is not secret",
                                 List.of())
                         .ifPresent(problem -> violations.add(violation("scrape", scrape.leaf(), problem))));
@@ -135,10 +135,13 @@ record BindingCheck(SystemSection<Bindings> section, Models models) implements A
         return others.stream()
                 .filter(other -> versions.stream()
                         .noneMatch(model -> other.in(model)
-                                .filter(leaf -> !leaf.isSecret()
-                                        && !leaf.isInSecretList()
+                                .filter(leaf -> isOpen(leaf)
                                         && isBeside(leaf, bound.in(model).orElseThrow(), memberKey))
                                 .isPresent()));
+    }
+
+    private static boolean isOpen(SchemaNode leaf) {
+        return !leaf.isSecret() && !leaf.isInSecretList();
     }
 
     /** Whether each instance of {@code bound}, or each of its members, has one instance of {@code other}. */

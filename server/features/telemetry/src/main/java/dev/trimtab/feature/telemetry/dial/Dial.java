@@ -123,8 +123,7 @@ record Dial(
     static boolean canShow(SchemaNode leaf) {
         return !leaf.config()
                 && !leaf.isKey()
-                && !leaf.isSecret()
-                && !leaf.isInSecretList()
+                && !leaf.isSecretInYang()
                 && (LeafValues.isNumber(leaf) || leaf.type().resolved().definition() instanceof BooleanTypeDefinition);
     }
 }

@@ -100,7 +100,7 @@ record LabelledLeaf(
                         .toList();
         return places.stream()
                 .map(entry -> leaves.beside(entry).path())
-                .map(path -> new Labelled(path, seriesOf(target, path)))
+                .map(path -> new Labelled(path, seriesOf(target.revealing(), path)))
                 .filter(instance -> !instance.series().isEmpty())
                 .toList();
     }

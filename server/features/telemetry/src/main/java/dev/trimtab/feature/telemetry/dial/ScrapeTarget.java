@@ -17,11 +17,11 @@ import java.util.stream.Stream;
  * @param address host and port
  */
 public record ScrapeTarget(String address, Map<String, String> labels) {
-    /** A value that is no host and no HTTP URL gives none. */
+    /** A value that is no host and no HTTP URL gives none. The login in a URL is left out. */
     static Stream<ScrapeTarget> of(Bindings.Scrape scrape, VisibleTarget target) {
         LabelledLeaf leaf = scrape.leaf();
         return leaf.in(target.model()).stream()
-                .flatMap(_ -> LeafValues.of(leaf.leaves(), target).stream())
+                .flatMap(_ -> LeafValues.of(leaf.leaves(), target.revealing()).stream())
                 .flatMap(found -> url(found.text()).stream()
                         .flatMap(url ->
                                 leaf.labelsOf(target, found.path()).map(labels -> of(scrape, url, labels)).stream()));

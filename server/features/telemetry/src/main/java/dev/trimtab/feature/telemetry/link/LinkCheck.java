@@ -44,7 +44,7 @@ record LinkCheck(SystemSection<Link.Section> section, Models models) implements 
                                 .flatMap(link -> Stream.concat(Stream.of(link.path()), link.leaves()))
                                 .map(RulePattern::path)
                                 .collect(Collectors.toSet()),
-                        false,
+                        RulePaths.Use.SHOWS,
                         (_, model) -> model.name().equals(ofModel.getKey())))
                 .toList();
     }

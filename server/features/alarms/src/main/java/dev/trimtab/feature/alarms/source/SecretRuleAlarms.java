@@ -1,0 +1,85 @@
+package dev.trimtab.feature.alarms.source;
+
+import dev.trimtab.core.admission.AdmissionChain;
+import dev.trimtab.core.admission.RulePaths;
+import dev.trimtab.core.port.alarm.AlarmSource;
+import dev.trimtab.core.port.alarm.AlarmType;
+import dev.trimtab.core.port.alarm.Finding;
+import dev.trimtab.core.port.alarm.Findings;
+import dev.trimtab.core.port.alarm.Resource;
+import dev.trimtab.core.port.alarm.Severity;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.core.feed.TargetView;
+import dev.trimtab.core.feed.Targets;
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.model.Revision;
+import dev.trimtab.model.TargetId;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Alarm rules, dials and loops whose leaf has been marked as secret since they were stored. They go on, and tell something about it. */
+public final class SecretRuleAlarms implements AlarmSource {
+    private static final AlarmType ON_SECRET = new AlarmType(
+            "rule-on-secret",
+            "Remove the setting. If the leaf is no secret, run 'trimtab models secrets MODEL --public PATH'.");
+
+    private final Targets targets;
+    private final AdmissionChain admission;
+    private @Nullable Revision checked;
+    private List<Finding> found = List.of();
+
+    public SecretRuleAlarms(Targets targets, AdmissionChain admission) {
+        this.targets = targets;
+        this.admission = admission;
+    }
+
+    @Override
+    public String name() {
+        return "rules on secrets";
+    }
+
+    @Override
+    public List<AlarmType> types() {
+        return List.of(ON_SECRET);
+    }
+
+    @Override
+    public void check(Findings findings) {
+        if (!targets.loading().isEmpty()) {
+            findings.keep(_ -> true);
+            return;
+        }
+        TargetSnapshot system = targets.require(TargetId.SYSTEM).snapshot();
+        if (!system.revision().equals(checked)) {
+            found = admission.rules(system.root()).stream()
+                    .filter(RulePaths::readsValues)
+                    .flatMap(rule -> finding(rule).stream())
+                    .toList();
+            checked = system.revision();
+        }
+        found.forEach(findings::raise);
+    }
+
+    private Optional<Finding> finding(RulePaths rule) {
+        return targets.all().stream()
+                .filter(view -> view.model().root().hasMarks()
+                        && rule.isFor().test(view.snapshot().target(), view.model().id()))
+                .map(TargetView::model)
+                .distinct()
+                .flatMap(model -> rule.paths().stream().flatMap(path -> model.root().descendant(path).stream()))
+                .filter(leaf -> leaf.isMarked() || leaf.isInSecretList())
+                .map(SchemaNode::toString)
+                .sorted()
+                .findFirst()
+                .map(leaf -> new Finding(
+                        ON_SECRET.at(Resource.of(TargetId.SYSTEM, rule.entry()), rule.name()),
+                        Severity.WARNING,
+                        "The secret " + leaf + " is used by " + (rule.name().startsWith("a ") ? "" : "the ") + rule.name()));
+    }
+
+    @Override
+    public boolean isIdle() {
+        return targets.loading().isEmpty();
+    }
+}
