@@ -2,6 +2,7 @@ import { Component, computed, inject, input, resource } from '@angular/core';
 import { RouterLink } from '@angular/router';
 import { DeviceActions } from '../../action/device-actions';
 import { DeviceTest } from '../../action/device-test';
+import { Archive } from '../../api/archive';
 import { Events, isAbout } from '../../api/events';
 import { Targets } from '../../api/targets';
 import { Transactions } from '../../api/transactions';
@@ -39,6 +40,7 @@ const PACE = 5000;
   `,
 })
 export class DeviceCards {
+  private readonly archive = inject(Archive);
   private readonly targets = inject(Targets);
   private readonly transactions = inject(Transactions);
   readonly target = input.required<string>();
@@ -63,6 +65,11 @@ export class DeviceCards {
     loader: async ({ abortSignal }) =>
       (await this.transactions.list({ target: this.target(), limit: LINES_MAX }, abortSignal)).transactions,
   });
+  private readonly versions = resource({
+    params: () => this.device() && `${this.version()} ${this.device()?.state?.connection} ${this.device()?.connection?.['archive']}`,
+    loader: ({ abortSignal }) => this.archive.versions(this.target(), 1, abortSignal),
+  });
+  protected readonly archiveProblem = computed(() => (this.versions.hasValue() ? this.versions.value().problem : undefined));
 
   constructor() {
     inject(Events).on(event => isAbout(this.target())(event), renewal(this.present));

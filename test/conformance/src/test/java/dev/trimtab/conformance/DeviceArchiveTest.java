@@ -288,19 +288,16 @@ class DeviceArchiveTest {
     }
 
     @Test
-    void archiveWaitsForTheMarkOfAPasswordThatTheDefaultsDoNotKnow() throws IOException {
+    void passwordThatNobodyHasMarkedIsArchivedAndHidden() throws IOException {
         try (var box = SimulatedDevice.start(addLogins("unmarked"), 0)) {
             box.configure("bare", "/accounts/user[name=ann]", "{\"password\": \"anns-word\"}");
             connect("bare", "unmarked", "", box.port());
             Program olga = logIn("olga", PASSWORD);
 
             assertThat(olga.run("get", "-t", "bare", "--device").text())
-                    .contains("when the model's secrets are marked")
+                    .contains("ann", "(secret)")
                     .doesNotContain("anns-word");
-
-            run("models", "secrets", "unmarked", "--secret", "/accounts/user/password");
-            read("bare");
-            assertThat(olga.run("get", "-t", "bare", "--device").text()).contains("ann", "(secret)");
+            assertThat(run("get", "-t", "bare", "--device")).contains("anns-word");
         }
     }
 
@@ -521,7 +518,18 @@ class DeviceArchiveTest {
                         .err())
                 .contains("turned off by connection/archive");
         assertThat(trimtab.run("get", "-t", addSwitch("open", ""), "--device").err())
-                .contains("when the model's secrets are marked");
+                .contains("turned off by the model's default-secrets");
+    }
+
+    @Test
+    void replacementOfADeadDeviceSaysThatItsArchiveIsOff() throws IOException {
+        try (var box = SimulatedDevice.startSwitch()) {
+            connect("dead", "open", "", box.port());
+        }
+        await().until(() -> !send("GET", url("dead", ""), "").at("/state/connection").asText().equals("connected"));
+
+        assertThat(trimtab.run("targets", "replace", "dead", "--with", addSwitch("open", ""), "--yes").err())
+                .contains("turned off by the model's default-secrets");
     }
 
     @Test

@@ -1,5 +1,7 @@
 package dev.trimtab.models;
 
+import dev.trimtab.engine.yang.LoadChecks;
+import dev.trimtab.model.Quirk;
 import dev.trimtab.core.target.SystemModel;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.model.ModelDescription;
@@ -69,6 +71,21 @@ final class ModelCatalog {
             addWithImports(module, files, met, sources);
         }
         return LoadedModel.load(new ModelDescription(new ModelId(name, "1.0.0"), name, sources));
+    }
+
+    /** All modules of a corpus whose names match, with the RFCs' modules that the corpus lacks. Faulty statements are skipped. */
+    static LoadedModel whole(String folder, String names) {
+        Map<String, Path> files = files("ietf");
+        files.putAll(files(folder));
+        Set<String> met = new HashSet<>();
+        List<YangSource> sources = new ArrayList<>();
+        files.keySet().stream()
+                .filter(module -> module.matches(names) && isComplete(module, files))
+                .forEach(module -> addWithImports(module, files, met, sources));
+        return LoadedModel.load(
+                new ModelDescription(
+                        new ModelId("whole", "1.0.0"), folder, sources, Map.of(), Set.of(), Set.of(), Set.of(Quirk.values())),
+                LoadChecks.ACCEPTED);
     }
 
     /** The modules of a corpus, but for {@code without}, of which everything that they import is there too. */

@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.kit;
 
+import dev.trimtab.model.secret.SecretForms;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -11,7 +12,7 @@ public abstract sealed class BackendException extends Exception
     private transient List<Inspector.Difference> foundElsewhere = List.of();
 
     BackendException(String reason, @Nullable Throwable cause) {
-        super(reason, cause);
+        super(SecretForms.masked(reason), cause);
     }
 
     /** Sentence for the person who sent the configuration: which system, and what it said. */

@@ -66,7 +66,7 @@ public final class ValueSecrets implements SecretContent {
                         place,
                         "password-in-values",
                         null,
-                        "The value at " + paths + " looks like a secret, which would reach Git as plain text."
+                        "A secret is at " + paths + " in the Helm values, and would reach Git as plain text."
                                 + " Give it in the list value, with the leaf secret for a string, or the leaf"
                                 + " secret-json for a list, a map or a number.",
                         null));

@@ -253,7 +253,12 @@ final class LifecyclePluginTest {
         Map.of(
                         "db: {adminPassword: hunter2}", "db.adminPassword",
                         "users: [{password: 271828}]", "users.password",
-                        "env: [{name: DB_PASSWORD, value: hunter2}]", "env.value",
+                        "env: [{name: DB_PASSWORD, value: hunter2}]", "env.DB_PASSWORD",
+                        "apiToken: hunter2", "apiToken",
+                        "s3: {secretAccessKey: hunter2}", "s3.secretAccessKey",
+                        "smtp: {pass: hunter2}", "smtp.pass",
+                        "url: postgres://app:hunter2@db/app", "url",
+                        "subscribers: [{key: 5122250214c33e723a5dd523fc145fc0, opc: hunter2}]", "subscribers.key, subscribers.opc",
                         "tls: {key: -----BEGIN PRIVATE KEY----- hunter2hunter2hunter2}", "tls.key")
                 .forEach((file, path) -> assertThat(change(APP, withValuesFile(file)))
                         .singleElement()
@@ -265,8 +270,30 @@ final class LifecyclePluginTest {
                         change(
                                 APP,
                                 withValuesFile(
-                                        "{password: null, usePassword: true, passwordKey: pw, existingSecret: {password: pw}, dbPassword: $(PW)}")))
+                                        "{password: null, usePassword: true, passwordKey: pw, existingSecret: {password: pw}, dbPassword: $(PW), secretKeyPassword: admin-password, tolerations: [{key: edge}]}")))
                 .isEmpty();
+    }
+
+    private static String withValue(String path, String leaf, String value) {
+        return deployment(
+                "1.10.0",
+                ",'override':[{'release':'web','value':[{'path':'%s','%s':'%s'}]}]".formatted(path, leaf, value));
+    }
+
+    @Test
+    void newSecretInASingleValueIsRefusedUnlessItIsGivenAsOne() {
+        for (String entry : List.of(
+                withValue("db.password", "text", "hunter2"),
+                withValue("db.url", "text", "mysql://app:hunter2@db"),
+                withValue("db", "json", "{\\'password\\':\\'hunter2\\'}"))) {
+            assertThat(change(APP, entry))
+                    .singleElement()
+                    .asString()
+                    .contains("password-in-values", "with the leaf secret")
+                    .doesNotContain("hunter2");
+        }
+        assertThat(change(APP, withValue("db.password", "secret", "hunter2"))).isEmpty();
+        assertThat(change(APP, withValue("db.existingSecret", "text", "db"))).isEmpty();
     }
 
     @Test

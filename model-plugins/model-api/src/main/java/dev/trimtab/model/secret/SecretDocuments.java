@@ -31,7 +31,7 @@ public final class SecretDocuments {
 
     /** Nothing, a switch, a file, or a variable. */
     private static final Pattern NO_VALUE =
-            Pattern.compile("(?s)\\s*|true|false|(?:/[a-z0-9_.-]++){2,20}|.*(?:" + SecretValues.PLACEHOLDER + ").*");
+            Pattern.compile("(?s)\\s*|true|false|(?:/[a-z0-9_.-]++){2,20}|.*(?:" + SecretForms.PLACEHOLDER + ").*");
 
     private static final Pattern RANDOM = Pattern.compile("\\p{XDigit}{16,}|(?=.*[0-9])(?=.*[a-z])(?=.*[A-Z])[\\w+/=.-]{16,}");
 
@@ -81,7 +81,7 @@ public final class SecretDocuments {
         Verdict verdict = names.isEmpty() || NO_VALUE.matcher(text).matches() ? Verdict.SILENT : verdict(names);
         boolean isSure = verdict == Verdict.SECRET
                 || (verdict == Verdict.DOUBTFUL && RANDOM.matcher(text).matches())
-                || SecretValues.areIn(text);
+                || SecretForms.areIn(text);
         if (isSure || verdict == Verdict.DOUBTFUL) {
             found.add(new Found(String.join(".", names), text, isSure));
         }

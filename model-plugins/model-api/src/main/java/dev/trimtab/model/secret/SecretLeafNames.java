@@ -21,32 +21,30 @@ public final class SecretLeafNames {
 
     private final Map<String, Optional<Verdict>> byName = new HashMap<>();
     private final Map<String, Boolean> byType = new HashMap<>();
-    private final Map<String, Boolean> byDescription = new HashMap<>();
+    private final Map<String, Verdict> byDescription = new HashMap<>();
 
     /**
-     * Whether a leaf that takes text is taken for a secret. A doubtful leaf is, unless it is a key: its whole entry would be hidden.
+     * Whether a leaf that takes text is taken for a secret. A doubtful leaf is, unless its description calls it a name or the like.
+     * A doubtful key is not, since its whole entry would be hidden.
      *
      * @param names the name of its module, and those of its path from the top
      * @param types the names of its typedefs
      */
     public boolean isSecret(List<String> names, List<String> types, String description, boolean isKey) {
         Verdict verdict = byName.computeIfAbsent(names.getLast(), SecretNames::alone).orElseGet(() -> SecretNames.of(names));
-        return verdict == Verdict.SECRET
-                || (verdict == Verdict.DOUBTFUL && !isKey)
-                || types.stream().anyMatch(type -> byType.computeIfAbsent(type, SecretLeafNames::isSecretType))
-                || (verdict != Verdict.REFERENCE
-                        && byDescription.computeIfAbsent(description, SecretLeafNames::describesSecret));
+        if (verdict == Verdict.SECRET
+                || types.stream().anyMatch(type -> byType.computeIfAbsent(type, SecretLeafNames::isSecretType))) {
+            return true;
+        }
+        Verdict described = verdict == Verdict.REFERENCE ? verdict : byDescription.computeIfAbsent(description, SecretLeafNames::ofSubject);
+        return described == Verdict.SECRET || (verdict == Verdict.DOUBTFUL && described != Verdict.REFERENCE && !isKey);
     }
 
-    private static boolean describesSecret(String description) {
-        return isSecretName(AFTER_SUBJECT.matcher(description).replaceAll(""));
+    private static Verdict ofSubject(String description) {
+        return SecretNames.of(List.of(AFTER_SUBJECT.matcher(description).replaceAll("")));
     }
 
     private static boolean isSecretType(String type) {
-        return HIDDEN_TYPE.matcher(type).find() || isSecretName(TYPE_SUFFIX.matcher(type).replaceFirst(""));
-    }
-
-    private static boolean isSecretName(String name) {
-        return SecretNames.of(List.of(name)) == Verdict.SECRET;
+        return HIDDEN_TYPE.matcher(type).find() || SecretNames.of(List.of(TYPE_SUFFIX.matcher(type).replaceFirst(""))) == Verdict.SECRET;
     }
 }

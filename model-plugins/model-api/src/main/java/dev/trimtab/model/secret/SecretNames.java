@@ -10,7 +10,7 @@ public final class SecretNames {
     /** What the names of a text say about it. */
     public enum Verdict {
         SECRET,
-        /** Some key or community, of which the names do not tell whether it is a secret one. */
+        /** A key, a community or credentials, of which the names do not tell whether the text is the secret itself. */
         DOUBTFUL,
         /** It names or describes something, such as a key chain, a file or a public key. */
         REFERENCE,
@@ -40,7 +40,7 @@ public final class SecretNames {
             "wep|wpa[0-9]?|radius|tacacs|server|client|session|clear|hex|ascii|account|unseal");
 
     private static final Pattern SECRET = Pattern.compile("(?:" + PASSWORD + "|secret|psk|keystring)[0-9]*$"
-            + "|\\b(?:(?:old|new|db|auth|admin|root|user|bind)?pass|pw|pin|puk|cak|opc|passkey|passwords|tokens?|credentials?|creds)$"
+            + "|\\b(?:(?:old|new|db|auth|admin|root|user|bind)?pass|pw|pin|puk|cak|opc|passkey|passwords|tokens?)$"
             + "|\\b(?:" + PURPOSE + "|preshared) ?keys?[0-9]*$"
             + "|\\b(?:api|auth|access)token$|^ki$|\\bkeying$");
 
@@ -48,6 +48,7 @@ public final class SecretNames {
     private static final Pattern AUTHENTICATION_TEXT =
             Pattern.compile("\\bauth(?:entication)? (?:text|string)$|\\btext auth(?:entication)?$");
 
+    private static final Pattern CREDENTIALS = Pattern.compile("\\b(?:credentials?|creds)$");
     private static final Pattern KEY = Pattern.compile("\\bkeys?[0-9]*$");
 
     private static final Pattern PUBLIC_KEY = Pattern.compile(
@@ -83,6 +84,9 @@ public final class SecretNames {
         }
         if (SECRET.matcher(words).find()) {
             return Optional.of(Verdict.SECRET);
+        }
+        if (CREDENTIALS.matcher(words).find()) {
+            return Optional.of(Verdict.DOUBTFUL);
         }
         return KEY.matcher(words).find() ? Optional.empty() : Optional.of(Verdict.SILENT);
     }

@@ -1,6 +1,6 @@
 package dev.trimtab.core.authz;
 
-import dev.trimtab.model.secret.SecretValues;
+import dev.trimtab.model.secret.SecretForms;
 import dev.trimtab.core.authz.PathRule.Effect;
 import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.engine.json.Visibility;
@@ -87,7 +87,7 @@ public final class PolicyDecision {
 
     /** The same for the paths in a text. No message repeats what has the form of a secret. */
     public String masked(String text) {
-        return secrets == null ? SecretValues.masked(text) : SecretKeys.masked(secrets.root(), text);
+        return secrets == null ? SecretForms.masked(text) : SecretKeys.masked(secrets.root(), text);
     }
 
     public List<Grant> grants() {

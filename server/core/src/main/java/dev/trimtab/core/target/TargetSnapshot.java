@@ -1,6 +1,6 @@
 package dev.trimtab.core.target;
 
-import dev.trimtab.model.secret.SecretValues;
+import dev.trimtab.model.secret.SecretForms;
 import dev.trimtab.core.port.render.LazyRenderState;
 import dev.trimtab.engine.schema.CanonicalPaths;
 import dev.trimtab.engine.schema.Existence;
@@ -99,6 +99,6 @@ public record TargetSnapshot(
 
     /** A text about it or its backend, without its marked secrets. */
     public String masked(String text) {
-        return model().root().hasMarks() ? SecretText.masked(model(), root(), text) : SecretValues.masked(text);
+        return model().root().hasMarks() ? SecretText.masked(model(), root(), text) : SecretForms.masked(text);
     }
 }

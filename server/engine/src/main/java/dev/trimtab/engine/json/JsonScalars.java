@@ -1,6 +1,6 @@
 package dev.trimtab.engine.json;
 
-import dev.trimtab.model.secret.SecretValues;
+import dev.trimtab.model.secret.SecretForms;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import dev.trimtab.engine.schema.LeafLists;
@@ -45,7 +45,7 @@ final class JsonScalars {
 
     private @Nullable String shown(SchemaNode schema) throws IOException {
         String shown = shown();
-        return schema.isSecret() || shown == null ? null : SecretValues.masked(shown);
+        return schema.isSecret() || shown == null ? null : SecretForms.masked(shown);
     }
 
     @Nullable DataContainerChild leaf(SchemaNode schema, JsonPlace place) throws IOException {
@@ -78,7 +78,7 @@ final class JsonScalars {
         for (Object value : values) {
             String text = value.equals(Mask.KEPT) ? Mask.TEXT : schema.type().canonical(value);
             if (!seen.add(text)) {
-                problems.add(place, "leaf-list", schema.isSecret() ? null : SecretValues.masked(text), "a value comes twice");
+                problems.add(place, "leaf-list", schema.isSecret() ? null : SecretForms.masked(text), "a value comes twice");
             }
         }
     }
@@ -106,7 +106,7 @@ final class JsonScalars {
             if (!refusesDamage && Mask.mayBeWritten(schema, text)) {
                 return Mask.KEPT;
             }
-            boolean isSecret = schema.isSecret() || SecretValues.areIn(text);
+            boolean isSecret = schema.isSecret() || SecretForms.areIn(text);
             problems.add(place, isSecret ? null : text, isSecret || schema.isMarked() ? e.withoutValue() : e);
             return null;
         }

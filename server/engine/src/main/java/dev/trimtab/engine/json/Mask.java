@@ -1,7 +1,7 @@
 package dev.trimtab.engine.json;
 
 import org.opendaylight.yangtools.yang.data.api.schema.ValueNode;
-import dev.trimtab.model.secret.SecretValues;
+import dev.trimtab.model.secret.SecretForms;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Value;
 import org.opendaylight.yangtools.yang.data.api.schema.LeafSetNode;
@@ -14,7 +14,7 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 public enum Mask {
     KEPT;
 
-    public static final String TEXT = SecretValues.MASK;
+    public static final String TEXT = SecretForms.MASK;
     public static final String JSON = '"' + TEXT + '"';
     public static final Value VALUE = new Value.Text(TEXT);
 

@@ -1,6 +1,6 @@
 package dev.trimtab.engine.json;
 
-import dev.trimtab.model.secret.SecretValues;
+import dev.trimtab.model.secret.SecretForms;
 import dev.trimtab.engine.schema.Annotations;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Path;
@@ -59,7 +59,7 @@ public final class SecretKeys {
 
     /** The same for each path in a text. A list is known by its name and that of its parent. What has the form of a secret is masked too. */
     public static String masked(SchemaNode root, String message) {
-        String text = SecretValues.masked(message);
+        String text = SecretForms.masked(message);
         if (!root.hasSecretLists() || text.indexOf('[') < 0) {
             return text;
         }

@@ -1,6 +1,6 @@
 package dev.trimtab.engine.json;
 
-import dev.trimtab.model.secret.SecretValues;
+import dev.trimtab.model.secret.SecretForms;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LeafLists;
@@ -73,7 +73,7 @@ public final class ValueReader {
             return new Decoded(node, List.of(), List.of());
         } catch (InvalidValueException e) {
             String text = text(value);
-            boolean isSecret = schema.isSecret() || (text != null && SecretValues.areIn(text));
+            boolean isSecret = schema.isSecret() || (text != null && SecretForms.areIn(text));
             InvalidValueException told = isSecret ? e.withoutValue() : e;
             var violation = new Violation(at.path(), e.rule(), isSecret ? null : text, told.message(), told.appTag());
             return new Decoded(null, List.of(), List.of(violation));

@@ -13,7 +13,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.secret.SecretContent;
 import dev.trimtab.model.secret.SecretDocuments;
-import dev.trimtab.model.secret.SecretValues;
+import dev.trimtab.model.secret.SecretForms;
 import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
@@ -76,7 +76,7 @@ public final class HeldSecrets {
 
     /** Whether a node's JSON may have one. False is certain, and needs no decoding. */
     public static boolean mayBeIn(SchemaNode node, @Nullable String json) {
-        return json != null && (node.hasContent() || SecretValues.areIn(json));
+        return json != null && (node.hasContent() || SecretForms.areIn(json));
     }
 
     /** Whether a node's JSON has one. JSON that does not fit the model has one if it {@linkplain #mayBeIn may}. */
@@ -121,7 +121,7 @@ public final class HeldSecrets {
     }
 
     private static boolean inText(SchemaNode leaf, String key, String text) {
-        return (SecretValues.areIn(text) || (leaf.hasContent() && inContent(leaf, key, text)))
+        return (SecretForms.areIn(text) || (leaf.hasContent() && inContent(leaf, key, text)))
                 && !leaf.isKey()
                 && !leaf.repeatsKey()
                 && !leaf.isCalledPublic();

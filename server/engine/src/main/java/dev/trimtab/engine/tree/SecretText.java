@@ -1,6 +1,6 @@
 package dev.trimtab.engine.tree;
 
-import dev.trimtab.model.secret.SecretValues;
+import dev.trimtab.model.secret.SecretForms;
 import dev.trimtab.engine.json.Mask;
 import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.engine.schema.Instance;
@@ -23,7 +23,7 @@ public final class SecretText {
     /** The text without the secret keys in its paths, without the marked values of a configuration, and without what has the form of a secret. */
     public static String masked(LoadedModel model, NormalizedNode configuration, String text) {
         if (text.isEmpty() || !model.root().hasMarks()) {
-            return SecretValues.masked(text);
+            return SecretForms.masked(text);
         }
         String values = SecretLeaves.marked(Instance.root(model), configuration).stream()
                 .flatMap(leaf ->

@@ -1,6 +1,6 @@
 package dev.trimtab.reviews.changeset;
 
-import dev.trimtab.model.secret.SecretValues;
+import dev.trimtab.model.secret.SecretForms;
 import dev.trimtab.engine.json.Mask;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
@@ -156,7 +156,7 @@ final class Reviews {
     }
 
     private static boolean hasMask(Edit edit) {
-        return edit instanceof Edit.Put put && (put.json().contains(Mask.JSON) || SecretValues.areIn(put.json()));
+        return edit instanceof Edit.Put put && (put.json().contains(Mask.JSON) || SecretForms.areIn(put.json()));
     }
 
     /** An operation in its place; empty where the preview has no such place. */

@@ -82,7 +82,12 @@ public final class Archiver {
      * @param checked when the device was last found to have the newest version; null if that has not happened since the start
      * @param problem why the last read has given no version; empty if it has. It names no data
      */
-    public record Status(@Nullable Instant checked, String problem) {}
+    public record Status(@Nullable Instant checked, String problem, boolean isOff) {
+        /** Of an archive that no setting turns off. */
+        public Status(@Nullable Instant checked, String problem) {
+            this(checked, problem, false);
+        }
+    }
 
     /** Identifies an answer. It covers the configuration too, since a version takes the values that the device hides from there. */
     private record Digest(HashCode answer, Revision revision) {}
@@ -113,7 +118,7 @@ public final class Archiver {
 
     public Status status() {
         return whyOff(context.targets().require(context.id().target()).snapshot())
-                .map(reason -> new Status(null, reason))
+                .map(reason -> new Status(null, reason, true))
                 .orElse(status);
     }
 
@@ -126,8 +131,8 @@ public final class Archiver {
         }
         SecretPaths secrets = configuration.model().secretPaths();
         if (!secrets.hasDefaults() && secrets.secret().isEmpty()) {
-            return Optional.of("the archive is turned off, because the model has default-secrets false and marks no secret;"
-                    + " 'trimtab models secrets " + configuration.model().id().name() + "' turns both on");
+            return Optional.of("the archive is turned off by the model's default-secrets; 'trimtab models secrets "
+                    + configuration.model().id().name() + "' turns it on");
         }
         return archive.isWritable()
                 ? Optional.empty()

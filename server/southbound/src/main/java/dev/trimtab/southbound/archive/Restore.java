@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.archive;
 
+import dev.trimtab.engine.schema.Match;
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.SetMultimap;
 import dev.trimtab.core.command.DestructiveEffect;
@@ -64,7 +65,7 @@ public record Restore(
             BackendRecords records,
             ArchivedDevice then,
             Path place,
-            Predicate<Instance> staysSecret) {
+            Predicate<Match> staysSecret) {
         TargetSnapshot device = found.snapshot(present);
         SetMultimap<String, Path> unrestored = LinkedHashMultimap.create();
         TargetSnapshot goal = goal(device, found, then, staysSecret, unrestored);
@@ -128,7 +129,7 @@ public record Restore(
             TargetSnapshot device,
             DeviceConfiguration found,
             ArchivedDevice then,
-            Predicate<Instance> staysSecret,
+            Predicate<Match> staysSecret,
             SetMultimap<String, Path> unrestored) {
         SchemaNode root = device.model().root();
         TargetSnapshot version = Nodes.with(device, then.snapshot().intended());
@@ -150,7 +151,7 @@ public record Restore(
             String reason = fixed.get(at.path());
             if (!wasThere && (then.origin() == null || !Nodes.isKnown(then.origin(), at.path()))) {
                 reason = "the model of that time did not describe it";
-            } else if (staysSecret.test(at)) {
+            } else if (Stream.of(version, device).flatMap(side -> side.read(at.id()).stream()).anyMatch(node -> staysSecret.test(new Match(at, node)))) {
                 reason = "you may not restore this secret";
             }
             if (reason != null) {

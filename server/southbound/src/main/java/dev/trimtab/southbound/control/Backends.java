@@ -91,7 +91,7 @@ public interface Backends extends AnswerSource {
             String problem = device.hold().isOn()
                     ? "the device is held"
                     : device.status().isConnected() ? "" : DeviceReadings.NOT_CONNECTED;
-            return status.problem().isEmpty() || !problem.isEmpty()
+            return !status.isOff() && (status.problem().isEmpty() || !problem.isEmpty())
                     ? new Archiver.Status(status.checked(), problem)
                     : status;
         });

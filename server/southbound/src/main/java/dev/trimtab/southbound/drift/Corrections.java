@@ -1,6 +1,6 @@
 package dev.trimtab.southbound.drift;
 
-import dev.trimtab.model.secret.SecretValues;
+import dev.trimtab.model.secret.SecretForms;
 import dev.trimtab.engine.schema.HeldSecrets;
 import com.google.common.collect.Lists;
 import dev.trimtab.core.authz.Principal;
@@ -94,6 +94,6 @@ public record Corrections(Audit audit, Principal timer) {
                 && (Nodes.isValue(at.schema()) || edit instanceof Edit.Delete);
         return before == null
                 ? "missing"
-                : isOpen || ReportedDrift.isDescription(edit, at.schema()) ? SecretValues.masked(before) : "different";
+                : isOpen || ReportedDrift.isDescription(edit, at.schema()) ? SecretForms.masked(before) : "different";
     }
 }

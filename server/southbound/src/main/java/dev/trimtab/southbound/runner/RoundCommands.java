@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.runner;
 
+import dev.trimtab.model.secret.SecretForms;
 import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.port.audit.AuditEvent;
 import dev.trimtab.core.runtime.Pacer;
@@ -231,7 +232,7 @@ public final class RoundCommands {
             log.atWarn()
                     .addKeyValue("target", context.id())
                     .addKeyValue("transaction", refusal.goal().to().transaction())
-                    .addKeyValue("reason", refusal.reason())
+                    .addKeyValue("reason", refusal.goal().to().masked(refusal.reason()))
                     .log("refused by the backend");
         }
         return new Event.RefusalRecorded(command, hasMore);
@@ -279,7 +280,7 @@ public final class RoundCommands {
         if (isLeader && !failure.isUnfinished()) {
             log.atWarn()
                     .addKeyValue("target", context.id())
-                    .addKeyValue("reason", failure.getMessage())
+                    .addKeyValue("reason", SecretForms.masked(String.valueOf(failure.getMessage())))
                     .log("backend did not answer");
         }
         return new Event.FailureExamined(failure, isLeader);

@@ -1,6 +1,6 @@
 package dev.trimtab.southbound.service;
 
-import dev.trimtab.model.secret.SecretValues;
+import dev.trimtab.model.secret.SecretForms;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Operation;
@@ -124,7 +124,7 @@ public record BackendDrift(Backends backends, ReadService reads) {
         SchemaNode node = PathResolver.resolve(visible.model(), unfit.path()).schema();
         return visible.isWhole()
                 && visible.visibility().visible(unfit.path())
-                && !SecretValues.areIn(unfit.toString())
+                && !SecretForms.areIn(unfit.toString())
                 && (!(node.hasSecrets() || node.hasContent()) || ReportedDrift.isDescription(unfit, node));
     }
 

@@ -1,6 +1,6 @@
 package dev.trimtab.api.rest.identity;
 
-import dev.trimtab.model.secret.SecretValues;
+import dev.trimtab.model.secret.SecretForms;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -44,7 +44,7 @@ record AuditSecrets(List<SchemaNode> roots) {
         Matcher correction = CORRECTION.matcher(text);
         String masked =
                 correction.matches() && hasSecret(correction.group(2)) ? correction.group(1) + "different" : text;
-        masked = SecretValues.masked(masked);
+        masked = SecretForms.masked(masked);
         for (SchemaNode root : roots) {
             masked = SecretKeys.masked(root, masked);
         }

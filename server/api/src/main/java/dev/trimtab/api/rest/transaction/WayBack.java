@@ -155,8 +155,9 @@ public record WayBack(Kernel kernel, PastService past, DeviceViews devices) {
                 device.records(),
                 then,
                 present.canonical(place),
-                at -> !reader.visibility().visible(at.path())
-                        || ((at.schema().isSecret() || at.schema().isSecretList()) && !secrets.allows(at.path())));
+                node -> !reader.visibility().visible(node.instance().path())
+                        || ((node.isSecret() || node.instance().schema().isSecretList())
+                                && !secrets.allows(node.instance().path())));
         List<String> warnings = warnings(restore, present.model().root());
         if (restore.edits().isEmpty()) {
             warnings.addFirst("there is nothing to restore: the device has the version of " + then.time());

@@ -1,6 +1,6 @@
 package dev.trimtab.feature.loops;
 
-import dev.trimtab.model.secret.SecretValues;
+import dev.trimtab.model.secret.SecretForms;
 import com.google.common.base.Ascii;
 import dev.trimtab.api.restore.BackgroundWork;
 import dev.trimtab.core.admission.AdmissionCheck;
@@ -171,7 +171,7 @@ final class GuardRails implements AdmissionCheck {
         }
         LeafChange first = changes.getFirst();
         String value =
-                first.schema().isSecret() ? "another secret" : SecretValues.masked(Objects.requireNonNullElse(first.after(), "nothing"));
+                first.schema().isSecret() ? "another secret" : SecretForms.masked(Objects.requireNonNullElse(first.after(), "nothing"));
         return "; it wanted to set " + first.path() + " of " + first.target() + " to "
                 + Ascii.truncate(value, VALUE_MAX, "...")
                 + (changes.size() > 1 ? ", and to change " + (changes.size() - 1) + " more" : "");

@@ -3,7 +3,7 @@ package dev.trimtab.model.secret;
 import java.util.regex.Pattern;
 
 /** Recognises a secret by its form, wherever in a text it stands. Each form is also found after it has been quoted as JSON. */
-public final class SecretValues {
+public final class SecretForms {
     /** What is shown in the place of a secret. */
     public static final String MASK = "(secret)";
 
@@ -27,7 +27,7 @@ public final class SecretValues {
             "(?<![\\w./+=])[\\w./+=]{20,}+ hash2?\\b",
             "(?<=(?:password|key|key-string|md5) 7 )[0-9]{2}[0-9A-Fa-f]{4,}+\\b",
             // The password of a URL. A port is none.
-            "(?<=://)[^\\s/:@\"]{0,256}+:(?![0-9]{1,5}(?:[/?,;]|\\s|$))" + PASSWORD + "[^\\s\"]{1,256}?(?=@)",
+            "(?<=://)(?!\\[)[^\\s/:@\"]{0,256}+:(?![0-9]{1,5}(?:[/?,;]|\\s|$))" + PASSWORD + "[^\\s\"]{1,256}(?=@)",
             "(?<=[?&;](?i:password|passwd|pwd)=)" + PASSWORD + "[^\\s&;\"]++"));
 
     /** Each form has one of these. Looking for them is much faster than the pattern. */
@@ -35,7 +35,7 @@ public final class SecretValues {
 
     private static final int LENGTH_MIN = 8;
 
-    private SecretValues() {}
+    private SecretForms() {}
 
     /** Whether a text has a private key, a password hash, a vendor's encrypted text, or a URL with a password. */
     public static boolean areIn(String text) {
