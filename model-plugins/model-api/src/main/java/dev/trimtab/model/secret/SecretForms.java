@@ -30,11 +30,6 @@ public final class SecretForms {
             "(?<=://)(?!\\[)[^\\s/:@\"]{0,256}+:(?![0-9]{1,5}(?:[/?,;]|\\s|$))" + PASSWORD + "[^\\s\"]{1,256}(?=@)",
             "(?<=[?&;](?i:password|passwd|pwd)=)" + PASSWORD + "[^\\s&;\"]++"));
 
-    /** Each form has one of these. Looking for them is much faster than the pattern. */
-    private static final String[] SIGNS = {"$", "@", "=", "%", "}", " hash", " 7 ", "KEY-", "KEY ", "LS0tLS1"};
-
-    private static final int LENGTH_MIN = 8;
-
     private SecretForms() {}
 
     /** Whether a text has a private key, a password hash, a vendor's encrypted text, or a URL with a password. */
@@ -47,12 +42,20 @@ public final class SecretForms {
         return hasSign(message) ? FORMS.matcher(message).replaceAll(MASK) : message;
     }
 
+    /** Each form has one of these signs, and few other texts have. Looking for them is much faster than the pattern. */
     private static boolean hasSign(String text) {
-        if (text.length() >= LENGTH_MIN) {
-            for (String sign : SIGNS) {
-                if (text.contains(sign)) {
-                    return true;
-                }
+        for (int i = 0; i < text.length() - 1; i++) {
+            boolean isSign = switch (text.charAt(i)) {
+                case '$', '@', '%' -> true;
+                case 'd', 'D' -> text.charAt(i + 1) == '=';
+                case '{' -> Character.isUpperCase(text.charAt(i + 1));
+                case ' ' -> text.startsWith(" hash", i) || text.startsWith(" 7 ", i);
+                case 'K' -> text.startsWith("KEY", i);
+                case 'L' -> text.startsWith("LS0t", i);
+                default -> false;
+            };
+            if (isSign) {
+                return true;
             }
         }
         return false;

@@ -1,5 +1,6 @@
 package dev.trimtab.core.candidate;
 
+import dev.trimtab.engine.tree.KeysWithSecrets;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Check;
@@ -323,11 +324,10 @@ public final class CandidateBuilder {
         failIfInvalid(target);
         Candidate.Part part = partBuilder.of(draft);
         if (hasNewValues(target)) {
-            violations.addAll(StrayMasks.in(
-                    draft.model(),
-                    part.edits(),
-                    draft.baseSnapshot().root(),
-                    part.tip().getRootNode().dataAfter()));
+            NormalizedNode before = draft.baseSnapshot().root();
+            NormalizedNode after = part.tip().getRootNode().dataAfter();
+            violations.addAll(StrayMasks.in(draft.model(), part.edits(), before, after));
+            violations.addAll(KeysWithSecrets.in(draft.model(), part.edits(), before, after));
             failIfInvalid(target);
         }
         BrokenRules told = tolerances.told(draft);

@@ -1,5 +1,6 @@
 package dev.trimtab.engine.json;
 
+import com.google.common.collect.Maps;
 import dev.trimtab.model.secret.SecretForms;
 import dev.trimtab.engine.schema.Annotations;
 import dev.trimtab.engine.schema.SchemaNode;
@@ -50,11 +51,18 @@ public final class SecretKeys {
         return hiddenEntry(root, path, _ -> false).isPresent();
     }
 
-    /** The path with the mask for the keys of secret lists. */
+    /** The path with the mask for the keys of secret lists, and for keys that have the form of a secret. */
     public static Path masked(SchemaNode root, Path path) {
-        return areIn(root, path)
-                ? Path.parse(masked(root, Annotations.governed(path).toString()))
+        Path open = path.elements().stream().anyMatch(SecretKeys::hasForm)
+                ? new Path(path.elements().stream()
+                        .map(one -> new PathElement(one.name(), Maps.transformValues(one.keys(), key -> SecretForms.areIn(key) ? Mask.TEXT : key)))
+                        .toList())
                 : path;
+        return areIn(root, open) ? Path.parse(masked(root, Annotations.governed(open).toString())) : open;
+    }
+
+    private static boolean hasForm(PathElement element) {
+        return !element.keys().isEmpty() && element.keys().values().stream().anyMatch(SecretForms::areIn);
     }
 
     /** The same for each path in a text. A list is known by its name and that of its parent. What has the form of a secret is masked too. */

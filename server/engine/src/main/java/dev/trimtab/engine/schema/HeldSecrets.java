@@ -74,6 +74,11 @@ public final class HeldSecrets {
         return inLeaf(node, keyAbove(path), json);
     }
 
+    /** Whether a key that nobody has marked has the form of a secret. Paths have the keys, so no mask can hide it. */
+    public static boolean inKey(SchemaNode leaf, String text) {
+        return leaf.isKey() && SecretForms.areIn(text) && !leaf.isMarked() && !leaf.isCalledPublic();
+    }
+
     /** Whether a node's JSON may have one. False is certain, and needs no decoding. */
     public static boolean mayBeIn(SchemaNode node, @Nullable String json) {
         return json != null && (node.hasContent() || SecretForms.areIn(json));

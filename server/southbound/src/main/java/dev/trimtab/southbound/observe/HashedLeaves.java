@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.observe;
 
+import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.json.Leaves;
@@ -141,7 +142,15 @@ public record HashedLeaves(Backend.Habits habits, ConnectionSettings.Drift setti
                 Visibility.ALL,
                 Existence.STORED,
                 (path, leaf, value) -> {
-                    if (leaf.kind() == SchemaNode.Kind.LEAF && isLeftOut.test(value) && !path.hasWildcard()) {
+                    if (value instanceof Value.Text(String key) && HeldSecrets.inKey(leaf, key)) {
+                        TreeEdits.delete(draft, PathResolver.logged(model, path.parent()));
+                        foreign.add(new Violation(
+                                path.parent(),
+                                "secret-key",
+                                null,
+                                "its key has a secret; to take it in, mark " + leaf + " with 'trimtab models secrets'",
+                                null));
+                    } else if (leaf.kind() == SchemaNode.Kind.LEAF && isLeftOut.test(value) && !path.hasWildcard()) {
                         Instance at = PathResolver.logged(model, path);
                         boolean isMask = value instanceof Value.Text(String text) && isMasked(at, '"' + text + '"');
                         if (isMask || (contains(at) && !leaf.isKey())) {

@@ -44,7 +44,7 @@ public final class PeriodicImport {
     private static final Principal AUTHOR = Principal.ofServer(Authors.OBSERVER, Source.OBSERVATION);
 
     /** The reasons for skipping a value that do not make the stored value doubtful: a mask, a mere default, or a repeated value. */
-    private static final Set<String> EXPECTED = Set.of("masked", "misfit", "leaf-list");
+    private static final Set<String> EXPECTED = Set.of("masked", "secret-key", "misfit", "leaf-list");
 
     private final BackendContext context;
     private final Drivers drivers;

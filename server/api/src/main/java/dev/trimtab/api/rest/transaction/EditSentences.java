@@ -1,5 +1,7 @@
 package dev.trimtab.api.rest.transaction;
 
+import java.util.stream.Stream;
+import dev.trimtab.model.secret.SecretForms;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -105,6 +107,8 @@ public final class EditSentences {
         boolean isOpen = Optional.ofNullable(model)
                 .flatMap(one -> one.root().descendant(path))
                 .filter(node -> !node.isInSecretList() && (!node.hasSecrets() || (!countsTargets && hasOpenKeys(node))))
+                .filter(node -> Stream.of(before, after).noneMatch(value -> value != null && SecretForms.areIn(value.toString())))
+                .filter(node -> !(node.hasContent() && node.children().isEmpty()))
                 .isPresent();
         int depth = path.elements().size();
         int entry = depth;

@@ -77,6 +77,7 @@ public record DeviceVersion(
                 case HASHED -> "the device shows only a hash";
                 case WRITE_ONLY -> "write-only secrets are not archived";
                 case OTHER_MODEL -> "it does not fit the target's present model";
+                case "secret-key" -> "its key has a secret, and is not marked; see 'trimtab models secrets'";
                 case "masked" -> "the device shows a mask";
                 case "unknown-element" -> "the model does not have it";
                 case DeviceAttributes.RULE -> "it is deactivated, or has another attribute";
