@@ -36,7 +36,9 @@ final class ModelSecrets {
                 "");
         var secret = secrets.repeatedOption("--secret PATH", SECRET);
         var open = secrets.repeatedOption("--public PATH", PUBLIC + ". This also undoes an earlier --secret");
-        var declines = secrets.flag("--no-defaults", "leaves readable what is only recognised as a secret by its name or its value, and turns the archive off unless a --secret is set");
+        var declines = secrets.flag(
+                "--no-defaults",
+                "leaves readable what is only recognised as a secret by its name or its value, and turns the archive off unless a --secret is set");
         secrets.changes(api -> {
             if (!Collections.disjoint(secret.get(), open.get())) {
                 throw new WrongInputException("a path cannot be both --secret and --public");

@@ -221,11 +221,13 @@ final class NewTarget {
 
         newModel = "/system/models/model[name=" + model + "][version=" + VERSION + "]";
         added.push(new Added("model " + model + "/" + VERSION, Call.of(ModelsApi.REMOVE_MODEL, model, VERSION)));
+        List<String> ofSecrets =
+                warnings.stream().filter(one -> one.contains(" taken for ")).toList();
         report.accept(Plain.line("model {}/{} added", model, VERSION)
-                + (warnings.isEmpty()
+                + (warnings.size() == ofSecrets.size()
                         ? ""
-                        : Plain.line(
-                                "; 'trimtab models show {}' lists its secrets and the faults of its YANG", model)));
+                        : Plain.line("; 'trimtab models show {}' lists the faults of its YANG", model)));
+        ofSecrets.forEach(one -> report.accept(Plain.line("{}", one)));
         return model + "/" + VERSION;
     }
 

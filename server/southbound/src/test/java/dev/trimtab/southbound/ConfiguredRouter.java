@@ -170,7 +170,9 @@ final class ConfiguredRouter implements AutoCloseable {
 
     /** Makes paths secret until the router is closed. */
     void mark(String... paths) {
-        MODELS.require(new ModelId("net", "1.0.0")).model().mark(new SecretPaths(SecretPaths.Defaults.NOTHING, List.of(), Set.of(paths), Set.of()));
+        MODELS.require(new ModelId("net", "1.0.0"))
+                .model()
+                .mark(new SecretPaths(SecretPaths.Defaults.NOTHING, List.of(), Set.of(paths), Set.of()));
     }
 
     static String json(String text) {

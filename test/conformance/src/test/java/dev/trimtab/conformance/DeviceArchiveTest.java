@@ -526,9 +526,13 @@ class DeviceArchiveTest {
         try (var box = SimulatedDevice.startSwitch()) {
             connect("dead", "open", "", box.port());
         }
-        await().until(() -> !send("GET", url("dead", ""), "").at("/state/connection").asText().equals("connected"));
+        await().until(() -> !send("GET", url("dead", ""), "")
+                .at("/state/connection")
+                .asText()
+                .equals("connected"));
 
-        assertThat(trimtab.run("targets", "replace", "dead", "--with", addSwitch("open", ""), "--yes").err())
+        assertThat(trimtab.run("targets", "replace", "dead", "--with", addSwitch("open", ""), "--yes")
+                        .err())
                 .contains("turned off by the model's default-secrets");
     }
 

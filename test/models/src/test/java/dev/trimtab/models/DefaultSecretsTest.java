@@ -2,23 +2,23 @@ package dev.trimtab.models;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.Tag;
-import dev.trimtab.engine.type.LeafType;
-import dev.trimtab.engine.schema.SchemaNode;
-import dev.trimtab.model.ModelPlugin;
-import java.util.ServiceLoader;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import dev.trimtab.core.target.ModelSettings;
 import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.MarkedSecrets;
+import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.schema.SecretPaths;
+import dev.trimtab.engine.type.LeafType;
+import dev.trimtab.model.ModelPlugin;
 import java.util.List;
+import java.util.ServiceLoader;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The default marks in the published models. */
 class DefaultSecretsTest {
@@ -41,11 +41,12 @@ class DefaultSecretsTest {
     }
 
     /** Wider than the recogniser, and written apart from it. */
-    private static final Pattern SUSPICIOUS =
-            Pattern.compile("(?i)pass(?!ive)(?<!bypass)|pwd|secret|token|psk|key|credential|communit|cipher|hash|^cak$");
+    private static final Pattern SUSPICIOUS = Pattern.compile(
+            "(?i)pass(?!ive)(?<!bypass)|pwd|secret|token|psk|key|credential|communit|cipher|hash|^cak$");
 
     /** What the suspicious names that stay readable end with. Each refers to a secret, describes one, or is public. */
-    private static final Pattern HARMLESS = Pattern.compile("(?i).*(" + String.join(
+    private static final Pattern HARMLESS = Pattern.compile("(?i).*("
+            + String.join(
                     "|",
                     "[-/](name|id|version|time|key-?chain|algo)",
                     "(ssh|public|revoked|glome)-keys?",
@@ -72,9 +73,11 @@ class DefaultSecretsTest {
         LoadedModel model = ModelCatalog.whole(folder, modules);
         model.mark(ModelSettings.defaultSecrets(""));
 
-        assertThat(marked(model)).anyMatch(path -> path.replaceAll("[\\w-]+:", "").endsWith(example));
+        assertThat(marked(model))
+                .anyMatch(path -> path.replaceAll("[\\w-]+:", "").endsWith(example));
         assertThat(textLeaves(model)
-                        .filter(leaf -> isText(leaf) && SUSPICIOUS.matcher(leaf.name()).find())
+                        .filter(leaf ->
+                                isText(leaf) && SUSPICIOUS.matcher(leaf.name()).find())
                         .filter(leaf -> !leaf.isSecret() && !leaf.isMarked())
                         .map(leaf -> leaf.toString().replaceAll("[\\w-]+:", ""))
                         .filter(HARMLESS.asMatchPredicate().negate()))
@@ -87,7 +90,8 @@ class DefaultSecretsTest {
         assertThat(Stream.concat(
                                 Stream.of(ModelCatalog.system()),
                                 ServiceLoader.load(ModelPlugin.class).stream()
-                                        .map(plugin -> LoadedModel.load(plugin.get().describe())))
+                                        .map(plugin ->
+                                                LoadedModel.load(plugin.get().describe())))
                         .flatMap(model -> marked(model).stream()))
                 .as("but for the names of stored credentials, public keys, and the list of a model's marks")
                 .filteredOn(path -> !path.matches(".*(credentials|/follow/signing-key|/state/secret)"))

@@ -1,11 +1,11 @@
 package dev.trimtab.models;
 
-import dev.trimtab.engine.yang.LoadChecks;
-import dev.trimtab.model.Quirk;
 import dev.trimtab.core.target.SystemModel;
 import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.yang.LoadChecks;
 import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.ModelId;
+import dev.trimtab.model.Quirk;
 import dev.trimtab.model.YangSource;
 import dev.trimtab.plugin.aether.v2_0.Aether20Plugin;
 import dev.trimtab.plugin.aether.v2_1.Aether21Plugin;
@@ -84,7 +84,13 @@ final class ModelCatalog {
                 .forEach(module -> addWithImports(module, files, met, sources));
         return LoadedModel.load(
                 new ModelDescription(
-                        new ModelId("whole", "1.0.0"), folder, sources, Map.of(), Set.of(), Set.of(), Set.of(Quirk.values())),
+                        new ModelId("whole", "1.0.0"),
+                        folder,
+                        sources,
+                        Map.of(),
+                        Set.of(),
+                        Set.of(),
+                        Set.of(Quirk.values())),
                 LoadChecks.ACCEPTED);
     }
 

@@ -1,7 +1,7 @@
 package dev.trimtab.adapter.kit;
 
-import dev.trimtab.engine.schema.SecretPaths;
 import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.SecretPaths;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.engine.yang.LoadChecks;
 import dev.trimtab.model.ModelDescription;
@@ -25,7 +25,8 @@ public final class AdapterModel {
                         .toList()
                         .forEach(sources::add);
         LoadedModel loaded = LoadedModel.load(model.withSources(sources), LoadChecks.ACCEPTED);
-        loaded.mark(SecretPaths.byDefault(List.of())); // in its own process, an adapter does not know the model's settings
+        loaded.mark(
+                SecretPaths.byDefault(List.of())); // in its own process, an adapter does not know the model's settings
         return loaded;
     }
 

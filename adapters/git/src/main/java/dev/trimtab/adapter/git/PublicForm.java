@@ -1,15 +1,15 @@
 package dev.trimtab.adapter.git;
 
-import java.util.Objects;
-import java.util.List;
-import dev.trimtab.engine.schema.HeldSecrets;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.engine.schema.SchemaNode;
 import java.math.BigDecimal;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -47,7 +47,8 @@ final class PublicForm {
 
     private static boolean holdsSecret(SchemaNode member, JsonNode parent, JsonNode value) {
         List<String> keys = Objects.requireNonNull(member.parent()).keys();
-        return HeldSecrets.inLeaf(member, keys.size() == 1 ? parent.path(keys.getFirst()).asText() : "", value);
+        return HeldSecrets.inLeaf(
+                member, keys.size() == 1 ? parent.path(keys.getFirst()).asText() : "", value);
     }
 
     static void annotate(String name, JsonNode parent, ObjectNode into) {

@@ -1,12 +1,12 @@
 package dev.trimtab.adapter.lifecycle;
 
-import dev.trimtab.plugin.lifecycle.ValueSecrets;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.Inspector;
 import dev.trimtab.model.Violation;
+import dev.trimtab.plugin.lifecycle.ValueSecrets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import org.semver4j.Semver;
 
 /**

@@ -59,7 +59,8 @@ public final class ValueSecrets implements SecretContent {
         if (!added.isEmpty()) {
             added.removeAll(in(before));
         }
-        String paths = added.stream().map(Found::path).distinct().limit(NAMED_MAX).collect(Collectors.joining(", "));
+        String paths =
+                added.stream().map(Found::path).distinct().limit(NAMED_MAX).collect(Collectors.joining(", "));
         return added.isEmpty()
                 ? List.of()
                 : List.of(new Violation(
@@ -77,7 +78,8 @@ public final class ValueSecrets implements SecretContent {
         entry.findValuesAsText(FILE).forEach(file -> in(FILE, "", file).forEach(found::add));
         for (String leaf : OF_VALUES) {
             entry.findParents(leaf).stream()
-                    .flatMap(value -> in(leaf, value.path("path").asText(), value.path(leaf).asText()))
+                    .flatMap(value -> in(
+                            leaf, value.path("path").asText(), value.path(leaf).asText()))
                     .forEach(found::add);
         }
         return found;

@@ -258,7 +258,8 @@ final class LifecyclePluginTest {
                         "s3: {secretAccessKey: hunter2}", "s3.secretAccessKey",
                         "smtp: {pass: hunter2}", "smtp.pass",
                         "url: postgres://app:hunter2@db/app", "url",
-                        "subscribers: [{key: 5122250214c33e723a5dd523fc145fc0, opc: hunter2}]", "subscribers.key, subscribers.opc",
+                        "subscribers: [{key: 5122250214c33e723a5dd523fc145fc0, opc: hunter2}]",
+                                "subscribers.key, subscribers.opc",
                         "tls: {key: -----BEGIN PRIVATE KEY----- hunter2hunter2hunter2}", "tls.key")
                 .forEach((file, path) -> assertThat(change(APP, withValuesFile(file)))
                         .singleElement()

@@ -23,8 +23,9 @@ public final class SecretDocuments {
     private static final Pattern HOLDS_REFERENCES =
             Pattern.compile("\\bexisting\\b|\\bsecret keys$|\\bkey mapping$|\\bref$|\\bvalue from$");
 
-    private static final Pattern REFERS = Pattern.compile("\\bsecret key (?!base$)\\w|\\b(?:password|token|user|username) key$"
-            + "|\\b(?:pull|tls|ca|cert|certificate|from|env|vars|config|credentials?) secret$");
+    private static final Pattern REFERS =
+            Pattern.compile("\\bsecret key (?!base$)\\w|\\b(?:password|token|user|username) key$"
+                    + "|\\b(?:pull|tls|ca|cert|certificate|from|env|vars|config|credentials?) secret$");
 
     private static final Pattern DOUBTFUL = Pattern.compile("\\b(?:op|auth|licen[cs]e|salt|key base)$");
     private static final Pattern HOLDS_SECRETS = Pattern.compile("\\b(?:secrets?|credentials?|passwords)\\b");
@@ -33,7 +34,8 @@ public final class SecretDocuments {
     private static final Pattern NO_VALUE =
             Pattern.compile("(?s)\\s*|true|false|(?:/[a-z0-9_.-]++){2,20}|.*(?:" + SecretForms.PLACEHOLDER + ").*");
 
-    private static final Pattern RANDOM = Pattern.compile("\\p{XDigit}{16,}|(?=.*[0-9])(?=.*[a-z])(?=.*[A-Z])[\\w+/=.-]{16,}");
+    private static final Pattern RANDOM =
+            Pattern.compile("\\p{XDigit}{16,}|(?=.*[0-9])(?=.*[a-z])(?=.*[A-Z])[\\w+/=.-]{16,}");
 
     /** A line of a file that a chart takes as one text. */
     private static final Pattern ASSIGNMENT = Pattern.compile(
@@ -97,7 +99,8 @@ public final class SecretDocuments {
         }
         Verdict verdict = SecretNames.of(names);
         boolean isDoubtful = DOUBTFUL.matcher(words.getLast()).find()
-                || (words.size() > 1 && HOLDS_SECRETS.matcher(words.get(words.size() - 2)).find());
+                || (words.size() > 1
+                        && HOLDS_SECRETS.matcher(words.get(words.size() - 2)).find());
         return verdict == Verdict.SILENT && isDoubtful ? Verdict.DOUBTFUL : verdict;
     }
 

@@ -1,10 +1,10 @@
 package dev.trimtab.model.secret;
 
-import java.util.Optional;
-import java.util.HashMap;
-import java.util.Map;
 import dev.trimtab.model.secret.SecretNames.Verdict;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
  */
 public final class SecretLeafNames {
     private static final Pattern TYPE_SUFFIX = Pattern.compile("(?:[-_]?[Tt]ype|[-_]t|(?<=[a-z])[NT])$");
-    private static final Pattern HIDDEN_TYPE = Pattern.compile("(?i)(?:^|[-_])(?:crypt|encrypted|hashed|unreadable)(?:[-_]|$)");
+    private static final Pattern HIDDEN_TYPE =
+            Pattern.compile("(?i)(?:^|[-_])(?:crypt|encrypted|hashed|unreadable)(?:[-_]|$)");
 
     /** "The shared secret for the server" is about a secret, and "The server for the shared secret" is not. */
     private static final Pattern AFTER_SUBJECT = Pattern.compile(
@@ -31,12 +32,15 @@ public final class SecretLeafNames {
      * @param types the names of its typedefs
      */
     public boolean isSecret(List<String> names, List<String> types, String description, boolean isKey) {
-        Verdict verdict = byName.computeIfAbsent(names.getLast(), SecretNames::alone).orElseGet(() -> SecretNames.of(names));
+        Verdict verdict =
+                byName.computeIfAbsent(names.getLast(), SecretNames::alone).orElseGet(() -> SecretNames.of(names));
         if (verdict == Verdict.SECRET
                 || types.stream().anyMatch(type -> byType.computeIfAbsent(type, SecretLeafNames::isSecretType))) {
             return true;
         }
-        Verdict described = verdict == Verdict.REFERENCE ? verdict : byDescription.computeIfAbsent(description, SecretLeafNames::ofSubject);
+        Verdict described = verdict == Verdict.REFERENCE
+                ? verdict
+                : byDescription.computeIfAbsent(description, SecretLeafNames::ofSubject);
         return described == Verdict.SECRET || (verdict == Verdict.DOUBTFUL && described != Verdict.REFERENCE && !isKey);
     }
 
@@ -45,6 +49,7 @@ public final class SecretLeafNames {
     }
 
     private static boolean isSecretType(String type) {
-        return HIDDEN_TYPE.matcher(type).find() || SecretNames.of(List.of(TYPE_SUFFIX.matcher(type).replaceFirst(""))) == Verdict.SECRET;
+        return HIDDEN_TYPE.matcher(type).find()
+                || SecretNames.of(List.of(TYPE_SUFFIX.matcher(type).replaceFirst(""))) == Verdict.SECRET;
     }
 }

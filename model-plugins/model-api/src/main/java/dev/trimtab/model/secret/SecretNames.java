@@ -1,8 +1,8 @@
 package dev.trimtab.model.secret;
 
-import java.util.Optional;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Recognises a secret by the words of its name, in any spelling: {@code auth-key}, {@code md5keyNew} or {@code API_TOKEN}. */
@@ -22,7 +22,8 @@ public final class SecretNames {
             Pattern.compile("[^A-Za-z0-9]+|(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z]{2})");
 
     /** Last words that only say in which form a value is given. The word before them says what it is. */
-    private static final Pattern FORM = Pattern.compile("(?:(?:^| )(?:" + String.join(
+    private static final Pattern FORM = Pattern.compile("(?:(?:^| )(?:"
+            + String.join(
                     "|",
                     "values?|val|string|str|text|word|phrase|data|contents?|material|history|json|yaml",
                     "hex|hexadecimal|ascii|binary|octets?|pem|base64|b64|hash|hashed|md5|sha[0-9]*|hmac|cmac|aes",
@@ -57,11 +58,14 @@ public final class SecretNames {
     private static final Pattern REFERS = Pattern.compile(
             "\\bexisting\\b|(?:\\b|key)(?:chain|name|id|ref|reference|label|file|filename|path|version|time|date|algorithm)$");
 
-    private static final Pattern OF_SECRETS = Pattern.compile("\\b(?:" + PASSWORD + "|" + PURPOSE + "|key|keys|keychain|ntp)\\b");
+    private static final Pattern OF_SECRETS =
+            Pattern.compile("\\b(?:" + PASSWORD + "|" + PURPOSE + "|key|keys|keychain|ntp)\\b");
 
-    private static final Pattern COMMUNITY = Pattern.compile("\\b(?:community|communities|comm)(?: ?(?:name|string))?$");
+    private static final Pattern COMMUNITY =
+            Pattern.compile("\\b(?:community|communities|comm)(?: ?(?:name|string))?$");
     private static final Pattern OF_SNMP = Pattern.compile("(?i)snmp|\\btrap|\\brmon");
-    private static final Pattern OF_ROUTES = Pattern.compile("(?i)bgp|rout|polic|rpl|rib|vpn|vrf|vlan|\\bext|large|prefix|segment|aggregate|circuit");
+    private static final Pattern OF_ROUTES =
+            Pattern.compile("(?i)bgp|rout|polic|rpl|rib|vpn|vrf|vlan|\\bext|large|prefix|segment|aggregate|circuit");
 
     private SecretNames() {}
 

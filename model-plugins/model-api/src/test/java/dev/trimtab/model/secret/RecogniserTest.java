@@ -16,10 +16,28 @@ class RecogniserTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "radius/password", "user/pwd", "if/authKey", "ospf/md5keyNew", "cloud/api_token", "SNMP_USER/AUTH_PASSWORD",
-                "user/hashedauthpwd", "smtp/passWord", "tacacs-server/key", "tls/profile/key", "ntp-key/config/key-value",
-                "password/encrypted", "secret/seven", "wlan/wpa2-psk", "macsec/cak", "snmp/community", "snmp/host/commName",
-                "snmp/community/config/name", "vrrp/authText", "card/opc", "app/key", "app/community"
+                "radius/password",
+                "user/pwd",
+                "if/authKey",
+                "ospf/md5keyNew",
+                "cloud/api_token",
+                "SNMP_USER/AUTH_PASSWORD",
+                "user/hashedauthpwd",
+                "smtp/passWord",
+                "tacacs-server/key",
+                "tls/profile/key",
+                "ntp-key/config/key-value",
+                "password/encrypted",
+                "secret/seven",
+                "wlan/wpa2-psk",
+                "macsec/cak",
+                "snmp/community",
+                "snmp/host/commName",
+                "snmp/community/config/name",
+                "vrrp/authText",
+                "card/opc",
+                "app/key",
+                "app/community"
             })
     void nameMakesALeafSecret(String path) {
         assertThat(isSecret(path, "string", "", false)).isTrue();
@@ -28,13 +46,28 @@ class RecogniserTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "isis/key-chain", "isis/authKeychain", "keychain/name", "user/password-policy-name", "tls/key-file",
-                "bgp/community", "route-map/set/community", "user/ssh-key", "authorized-key/key-data", "host/public-key",
-                "auth/key-id", "db/existing-secret", "link/bypass", "ospf/passive", "tunnel/gre-key", "port/description",
-                "qos/token-bucket", "sensor/compass"
+                "isis/key-chain",
+                "isis/authKeychain",
+                "keychain/name",
+                "user/password-policy-name",
+                "tls/key-file",
+                "bgp/community",
+                "route-map/set/community",
+                "user/ssh-key",
+                "authorized-key/key-data",
+                "host/public-key",
+                "auth/key-id",
+                "db/existing-secret",
+                "link/bypass",
+                "ospf/passive",
+                "tunnel/gre-key",
+                "port/description",
+                "qos/token-bucket",
+                "sensor/compass"
             })
     void nameThatOnlyRefersToASecretIsNone(String path) {
-        assertThat(isSecret(path, "string", "The name of the secret key", false)).isFalse();
+        assertThat(isSecret(path, "string", "The name of the secret key", false))
+                .isFalse();
     }
 
     @Test
@@ -101,7 +134,14 @@ class RecogniserTest {
     @Test
     void documentHasSecretsByNameByFormAndInAnEmbeddedFile() {
         var values = Map.of(
-                "auth", Map.of("existingSecret", "db", "secretKeys", Map.of("userPasswordKey", "pw"), "tlsSecret", "web"),
+                "auth",
+                        Map.of(
+                                "existingSecret",
+                                "db",
+                                "secretKeys",
+                                Map.of("userPasswordKey", "pw"),
+                                "tlsSecret",
+                                "web"),
                 "secretKeyPassword", "admin-password",
                 "tls", Map.of("key", "/etc/tls/tls.key"),
                 "nodeSelector", Map.of("key", "edge"),

@@ -1,12 +1,12 @@
 package dev.trimtab.access.ownership;
 
-import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.claims.Claim;
 import dev.trimtab.claims.Claims;
 import dev.trimtab.claims.NodeKey;
 import dev.trimtab.claims.RenderInput;
 import dev.trimtab.claims.WithoutRendered;
 import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
@@ -45,7 +45,8 @@ final class ServiceShares {
         boolean isMasked = (schema.isSecret()
                         || claims.within(leaf)
                                 .flatMap(winner -> claims.on(winner.node()))
-                                .anyMatch(claim -> HeldSecrets.is(schema, leaf, claim.node().value().orElse(claim.value()))))
+                                .anyMatch(claim -> HeldSecrets.is(
+                                        schema, leaf, claim.node().value().orElse(claim.value()))))
                 && !target.visibility().reveals(leaf);
         return winners.flatMap(winner -> claims.on(winner.node())
                         .map(claim -> share(

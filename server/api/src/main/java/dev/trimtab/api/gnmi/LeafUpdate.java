@@ -1,7 +1,7 @@
 package dev.trimtab.api.gnmi;
 
-import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.codec.GnmiPaths;
+import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Value;

@@ -13,8 +13,7 @@ import java.util.function.BiPredicate;
  * @param entry its place in {@code system}
  * @param isFor whether it is about a target that has, or had, a model
  */
-public record RulePaths(
-        String name, Path entry, Set<Path> paths, Use use, BiPredicate<TargetId, ModelId> isFor) {
+public record RulePaths(String name, Path entry, Set<Path> paths, Use use, BiPredicate<TargetId, ModelId> isFor) {
     /** What a rule does with its nodes. */
     public enum Use {
         /** It decides who may read or change them, as a role does. */

@@ -1,6 +1,5 @@
 package dev.trimtab.core.authz;
 
-import dev.trimtab.model.secret.SecretForms;
 import dev.trimtab.core.authz.PathRule.Effect;
 import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.engine.json.Visibility;
@@ -9,6 +8,7 @@ import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
+import dev.trimtab.model.secret.SecretForms;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

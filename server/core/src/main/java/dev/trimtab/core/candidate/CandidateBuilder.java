@@ -1,6 +1,5 @@
 package dev.trimtab.core.candidate;
 
-import dev.trimtab.engine.tree.KeysWithSecrets;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Check;
@@ -24,6 +23,7 @@ import dev.trimtab.engine.memory.WorkingMemory;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.engine.tree.KeysWithSecrets;
 import dev.trimtab.engine.tree.SecretLeaves;
 import dev.trimtab.engine.tree.StrayMasks;
 import dev.trimtab.engine.validation.BrokenRules;

@@ -52,7 +52,9 @@ record Marking(LoadedModel model, SecretPaths known, MarkedSecrets before, Marke
     /** What its author is told. */
     Stream<String> notices() {
         return Streams.concat(
-                before.equals(MarkedSecrets.NONE) ? counted() : listed("these leaves become secret", after.beyond(before)),
+                before.equals(MarkedSecrets.NONE)
+                        ? counted()
+                        : listed("these leaves become secret", after.beyond(before)),
                 listed(
                         "these leaves below a public path stay secret, because a secret path marks them or they repeat a secret",
                         stillSecret()),
@@ -67,9 +69,11 @@ record Marking(LoadedModel model, SecretPaths known, MarkedSecrets before, Marke
         int count = after.leaves().size();
         return count == 0
                 ? Stream.empty()
-                : Stream.of("model " + model.id() + ": " + (count == 1 ? "1 leaf is taken for a secret" : count + " leaves are taken for secrets")
+                : Stream.of("model " + model.id() + ": "
+                        + (count == 1 ? "1 leaf is taken for a secret" : count + " leaves are taken for secrets")
                         + (count <= NAMED_MAX ? ": " + String.join(", ", after.beyond(before)) : "")
- + "; 'trimtab models show " + model.id().name() + " " + model.id().version() + "' lists them");
+                        + "; 'trimtab models show " + model.id().name() + " "
+                        + model.id().version() + "' lists them");
     }
 
     private List<String> stillSecret() {

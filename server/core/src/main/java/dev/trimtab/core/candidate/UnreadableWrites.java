@@ -1,7 +1,5 @@
 package dev.trimtab.core.candidate;
 
-import java.nio.charset.StandardCharsets;
-import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
@@ -12,6 +10,7 @@ import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.json.Mask;
 import dev.trimtab.engine.json.ValueReader;
 import dev.trimtab.engine.json.Visibility;
+import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.Match;
@@ -21,6 +20,7 @@ import dev.trimtab.engine.tree.SecretLeaves;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;

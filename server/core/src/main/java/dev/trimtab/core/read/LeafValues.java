@@ -20,7 +20,9 @@ public final class LeafValues {
         return leaves.in(target.model()).filter(leaf -> !leaf.isSecretInYang()).stream()
                 .flatMap(leaf ->
                         target.find(leaves.path(), leaf.config() ? Content.CONFIG : Content.STATE, true).stream()
-                                .filter(match -> !match.isSecret() || target.visibility().reveals(match.instance().path()))
+                                .filter(match -> !match.isSecret()
+                                        || target.visibility()
+                                                .reveals(match.instance().path()))
                                 .map(match -> new Found(
                                         match.instance().path(),
                                         leaf.type().canonical(match.node().body()))))

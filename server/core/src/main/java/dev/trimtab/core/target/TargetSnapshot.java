@@ -1,6 +1,5 @@
 package dev.trimtab.core.target;
 
-import dev.trimtab.model.secret.SecretForms;
 import dev.trimtab.core.port.render.LazyRenderState;
 import dev.trimtab.engine.schema.CanonicalPaths;
 import dev.trimtab.engine.schema.Existence;
@@ -12,6 +11,7 @@ import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.model.secret.SecretForms;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

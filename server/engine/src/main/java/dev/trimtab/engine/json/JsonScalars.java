@@ -1,6 +1,5 @@
 package dev.trimtab.engine.json;
 
-import dev.trimtab.model.secret.SecretForms;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import dev.trimtab.engine.schema.LeafLists;
@@ -9,6 +8,7 @@ import dev.trimtab.engine.type.InvalidValueException;
 import dev.trimtab.engine.type.JsonForm;
 import dev.trimtab.engine.type.LeafType;
 import dev.trimtab.engine.type.LeafType.Base;
+import dev.trimtab.model.secret.SecretForms;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -78,7 +78,8 @@ final class JsonScalars {
         for (Object value : values) {
             String text = value.equals(Mask.KEPT) ? Mask.TEXT : schema.type().canonical(value);
             if (!seen.add(text)) {
-                problems.add(place, "leaf-list", schema.isSecret() ? null : SecretForms.masked(text), "a value comes twice");
+                problems.add(
+                        place, "leaf-list", schema.isSecret() ? null : SecretForms.masked(text), "a value comes twice");
             }
         }
     }
@@ -152,7 +153,9 @@ final class JsonScalars {
     @Nullable DataContainerChild any(SchemaNode schema, JsonPlace place, @Nullable JsonAnnotations annotations)
             throws IOException {
         boolean anyxml = schema.effective() instanceof AnyxmlSchemaNode;
-        boolean isMask = parser.currentToken() == JsonToken.VALUE_STRING && parser.getText().equals(Mask.TEXT) && (schema.isSecret() || !refusesDamage);
+        boolean isMask = parser.currentToken() == JsonToken.VALUE_STRING
+                && parser.getText().equals(Mask.TEXT)
+                && (schema.isSecret() || !refusesDamage);
         if (!anyxml && !isMask && parser.currentToken() != JsonToken.START_OBJECT) {
             problems.add(place, "type", shown(schema), "the value must be an object");
             parser.skipChildren();

@@ -1,11 +1,11 @@
 package dev.trimtab.engine.json;
 
-import org.opendaylight.yangtools.yang.data.api.schema.ValueNode;
-import dev.trimtab.model.secret.SecretForms;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Value;
+import dev.trimtab.model.secret.SecretForms;
 import org.opendaylight.yangtools.yang.data.api.schema.LeafSetNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+import org.opendaylight.yangtools.yang.data.api.schema.ValueNode;
 
 /**
  * Stands for the value of a secret leaf where somebody may not read it, whatever its type. Who writes the mask back keeps the value: in the
@@ -31,7 +31,8 @@ public enum Mask {
     /** Whether the value of a leaf that the model does not call secret is only the mask, as text or as {@link #KEPT}. */
     public static boolean isTextOf(NormalizedNode node) {
         return switch (node) {
-            case LeafSetNode<?> values -> values.size() == 1 && isTextOf(values.body().iterator().next());
+            case LeafSetNode<?> values ->
+                values.size() == 1 && isTextOf(values.body().iterator().next());
             case ValueNode<?> leaf -> leaf.body() == KEPT || leaf.body().equals(TEXT);
             default -> node.body().equals(JSON);
         };

@@ -1,11 +1,11 @@
 package dev.trimtab.engine.json;
 
 import com.google.common.collect.Maps;
-import dev.trimtab.model.secret.SecretForms;
 import dev.trimtab.engine.schema.Annotations;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
+import dev.trimtab.model.secret.SecretForms;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -55,10 +55,14 @@ public final class SecretKeys {
     public static Path masked(SchemaNode root, Path path) {
         Path open = path.elements().stream().anyMatch(SecretKeys::hasForm)
                 ? new Path(path.elements().stream()
-                        .map(one -> new PathElement(one.name(), Maps.transformValues(one.keys(), key -> SecretForms.areIn(key) ? Mask.TEXT : key)))
+                        .map(one -> new PathElement(
+                                one.name(),
+                                Maps.transformValues(one.keys(), key -> SecretForms.areIn(key) ? Mask.TEXT : key)))
                         .toList())
                 : path;
-        return areIn(root, open) ? Path.parse(masked(root, Annotations.governed(open).toString())) : open;
+        return areIn(root, open)
+                ? Path.parse(masked(root, Annotations.governed(open).toString()))
+                : open;
     }
 
     private static boolean hasForm(PathElement element) {

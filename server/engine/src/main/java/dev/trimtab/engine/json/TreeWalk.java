@@ -2,10 +2,10 @@ package dev.trimtab.engine.json;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.engine.annotation.Annotated;
 import dev.trimtab.engine.schema.Annotations;
 import dev.trimtab.engine.schema.Existence;
+import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.Places;
 import dev.trimtab.engine.schema.SchemaNode;
@@ -112,7 +112,9 @@ final class TreeWalk {
         return inner && options.depth() > 0 && depth >= options.depth();
     }
 
-    private void present(SchemaNode child, @Nullable DataContainerNode parent, NormalizedNode node, WalkPlace at, int depth) throws IOException {
+    private void present(
+            SchemaNode child, @Nullable DataContainerNode parent, NormalizedNode node, WalkPlace at, int depth)
+            throws IOException {
         if (child.kind() == SchemaNode.Kind.CONTAINER) {
             sink.openContainer(child);
             if (child.presence() && options.content().includes(child)) {

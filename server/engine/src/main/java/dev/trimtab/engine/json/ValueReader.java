@@ -1,6 +1,5 @@
 package dev.trimtab.engine.json;
 
-import dev.trimtab.model.secret.SecretForms;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LeafLists;
@@ -11,6 +10,7 @@ import dev.trimtab.engine.type.LeafType;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.model.Value;
 import dev.trimtab.model.Violation;
+import dev.trimtab.model.secret.SecretForms;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -81,8 +81,10 @@ public final class ValueReader {
     }
 
     private static boolean isMask(SchemaNode schema, Value value) {
-        return (value.equals(Mask.VALUE) || (value instanceof Value.Sequence(var all) && all.equals(List.of(Mask.VALUE))))
-                && (schema.isSecret() || (schema.canHoldSecret() && !schema.type().takes(Mask.TEXT)));
+        return (value.equals(Mask.VALUE)
+                        || (value instanceof Value.Sequence(var all) && all.equals(List.of(Mask.VALUE))))
+                && (schema.isSecret()
+                        || (schema.canHoldSecret() && !schema.type().takes(Mask.TEXT)));
     }
 
     /** The offending value for the person who sent it. */

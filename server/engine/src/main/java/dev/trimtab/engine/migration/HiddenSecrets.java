@@ -1,8 +1,8 @@
 package dev.trimtab.engine.migration;
 
-import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.engine.json.Mask;
 import dev.trimtab.engine.json.SecretKeys;
+import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.MigrationNote;
 import dev.trimtab.model.Path;
@@ -60,6 +60,10 @@ public record HiddenSecrets(SchemaNode from, SchemaNode to) {
         for (PathElement element : path.elements()) {
             node = node == null ? null : node.child(element.name());
         }
-        return node != null && (node.isSecret() || node.isSecretList() || node.isInSecretList() || HeldSecrets.mayBeIn(node, value));
+        return node != null
+                && (node.isSecret()
+                        || node.isSecretList()
+                        || node.isInSecretList()
+                        || HeldSecrets.mayBeIn(node, value));
     }
 }

@@ -3,14 +3,14 @@ package dev.trimtab.engine.schema;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.engine.failure.FailureException;
-import dev.trimtab.engine.json.JsonReader;
 import dev.trimtab.engine.json.Decoded;
-import dev.trimtab.model.Value;
 import dev.trimtab.engine.json.Jackson;
-import com.fasterxml.jackson.core.JsonProcessingException;
+import dev.trimtab.engine.json.JsonReader;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.Value;
 import dev.trimtab.model.secret.SecretContent;
 import dev.trimtab.model.secret.SecretDocuments;
 import dev.trimtab.model.secret.SecretForms;
@@ -28,10 +28,11 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodeContainer;
 
 /** Finds the leaves that are secret by the value which they hold, although the model does not call them so. Source: ADR 237. */
 public final class HeldSecrets {
-    private static final Map<String, SecretContent> READERS = ServiceLoader.load(SecretContent.class, HeldSecrets.class.getClassLoader()).stream()
-            .map(ServiceLoader.Provider::get)
-            .flatMap(reader -> reader.leaves().stream().map(leaf -> Map.entry(leaf, reader)))
-            .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
+    private static final Map<String, SecretContent> READERS =
+            ServiceLoader.load(SecretContent.class, HeldSecrets.class.getClassLoader()).stream()
+                    .map(ServiceLoader.Provider::get)
+                    .flatMap(reader -> reader.leaves().stream().map(leaf -> Map.entry(leaf, reader)))
+                    .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
 
     private HeldSecrets() {}
 
@@ -106,7 +107,11 @@ public final class HeldSecrets {
             SchemaNode below = child instanceof DataContainerChild && !(child instanceof ChoiceNode)
                     ? schema.child(child.name().getNodeType())
                     : schema;
-            if (below != null && in(below, child instanceof DataContainerNode && !(child instanceof ChoiceNode) ? "" : own, child)) {
+            if (below != null
+                    && in(
+                            below,
+                            child instanceof DataContainerNode && !(child instanceof ChoiceNode) ? "" : own,
+                            child)) {
                 return true;
             }
         }
@@ -164,7 +169,9 @@ public final class HeldSecrets {
     }
 
     private static String keyAbove(Path leaf) {
-        Map<String, String> keys = leaf.elements().size() < 2 ? Map.of() : leaf.parent().elements().getLast().keys();
+        Map<String, String> keys = leaf.elements().size() < 2
+                ? Map.of()
+                : leaf.parent().elements().getLast().keys();
         return keys.size() == 1 ? keys.values().iterator().next() : "";
     }
 }

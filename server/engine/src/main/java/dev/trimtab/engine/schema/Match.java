@@ -6,7 +6,8 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 public record Match(Instance instance, NormalizedNode node) {
     /** Whether the value of a leaf is a secret: by the model, or by itself. */
     public boolean isSecret() {
-        return instance.schema().isSecret() || (instance.schema().children().isEmpty() && HeldSecrets.in(instance, node));
+        return instance.schema().isSecret()
+                || (instance.schema().children().isEmpty() && HeldSecrets.in(instance, node));
     }
 
     /** Whether the model has a secret at or below it, or a value there is one. */

@@ -1,7 +1,5 @@
 package dev.trimtab.engine.schema;
 
-import java.util.stream.Stream;
-import java.util.Set;
 import dev.trimtab.engine.type.LeafType;
 import dev.trimtab.engine.type.Listing;
 import dev.trimtab.model.Path;
@@ -10,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.common.QName;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier.NodeIdentifier;

@@ -1,10 +1,9 @@
 package dev.trimtab.engine.schema;
 
-import org.opendaylight.yangtools.yang.model.api.TypeDefinition;
-import dev.trimtab.model.secret.SecretLeafNames;
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ListMultimap;
 import dev.trimtab.engine.type.LeafType;
+import dev.trimtab.model.secret.SecretLeafNames;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -16,6 +15,7 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.opendaylight.yangtools.yang.model.api.TypeDefinition;
 import org.opendaylight.yangtools.yang.model.api.type.LeafrefTypeDefinition;
 
 /** Decides which leaves a model's settings make secret: those that they name, and all that repeat the value of one. For one use. */
@@ -69,7 +69,10 @@ final class SecretFinder {
 
     private boolean isRecognised(SchemaNode leaf) {
         List<String> names = new ArrayList<>(List.of(leaf.module()));
-        leaf.path().elements().forEach(element -> names.add(element.name().substring(element.name().indexOf(':') + 1)));
+        leaf.path()
+                .elements()
+                .forEach(element ->
+                        names.add(element.name().substring(element.name().indexOf(':') + 1)));
         return (recogniser.isSecret(names, textTypes(leaf.type()).toList(), leaf.description(), leaf.isKey())
                         || isAdded.test(leaf))
                 && !isHarmless.test(leaf);
@@ -90,7 +93,8 @@ final class SecretFinder {
     static Stream<String> textTypes(LeafType type) {
         return isText(type)
                 ? Stream.concat(
-                        Stream.<TypeDefinition<?>>iterate(type.definition(), Objects::nonNull, step -> step.getBaseType())
+                        Stream.<TypeDefinition<?>>iterate(
+                                        type.definition(), Objects::nonNull, step -> step.getBaseType())
                                 .map(step -> step.getQName().getLocalName()),
                         type.members().stream().flatMap(SecretFinder::textTypes))
                 : Stream.empty();

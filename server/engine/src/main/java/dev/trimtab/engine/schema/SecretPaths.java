@@ -1,12 +1,12 @@
 package dev.trimtab.engine.schema;
 
-import java.util.stream.Collectors;
 import com.google.common.base.Splitter;
 import dev.trimtab.model.PathElement;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * What a model's settings call secret, beside the marks in its YANG.

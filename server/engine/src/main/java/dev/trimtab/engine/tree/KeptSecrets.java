@@ -1,12 +1,9 @@
 package dev.trimtab.engine.tree;
 
-import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodeContainer;
-import org.opendaylight.yangtools.yang.data.api.schema.LeafSetNode;
-import java.util.Optional;
-import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.engine.json.Mask;
 import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.engine.json.Visibility;
+import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.SchemaNode;
@@ -16,9 +13,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
+import org.opendaylight.yangtools.yang.data.api.schema.LeafSetNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodeContainer;
 
 /** The secrets that a write leaves as they are: its value has the {@link Mask} in their places. */
 public final class KeptSecrets {
@@ -39,7 +39,8 @@ public final class KeptSecrets {
             }
         }
         if (hasMaskAsText(written)) {
-            SecretLeaves.matching(at, written, leaf -> !leaf.instance().schema().isSecret() && Mask.isTextOf(leaf.node()))
+            SecretLeaves.matching(
+                            at, written, leaf -> !leaf.instance().schema().isSecret() && Mask.isTextOf(leaf.node()))
                     .forEach(kept::keepHeld);
         }
         SchemaNode root = at.schema().root();

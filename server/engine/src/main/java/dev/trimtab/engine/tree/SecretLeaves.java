@@ -1,9 +1,9 @@
 package dev.trimtab.engine.tree;
 
-import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.engine.json.Fingerprint;
 import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.engine.json.Visibility;
+import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.PathExpansion;

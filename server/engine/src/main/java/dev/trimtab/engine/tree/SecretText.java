@@ -1,10 +1,10 @@
 package dev.trimtab.engine.tree;
 
-import dev.trimtab.model.secret.SecretForms;
 import dev.trimtab.engine.json.Mask;
 import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.model.secret.SecretForms;
 import java.util.Comparator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;

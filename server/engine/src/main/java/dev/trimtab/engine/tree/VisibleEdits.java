@@ -1,11 +1,11 @@
 package dev.trimtab.engine.tree;
 
-import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.json.Mask;
 import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.Existence;
+import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.PathResolver;

@@ -1,7 +1,7 @@
 package dev.trimtab.engine.validation;
 
-import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.engine.json.Mask;
+import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.xpath.XNode;
 import dev.trimtab.model.Path;

@@ -1,9 +1,9 @@
 package dev.trimtab.queries.list;
 
-import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.schema.ChoiceStep;
 import dev.trimtab.engine.schema.Existence;
+import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.Places;
@@ -147,7 +147,9 @@ record LeafPath(List<SchemaNode> steps) {
             return switch (step.kind()) {
                 // A filter, an order or a column would tell a secret that the leaf holds.
                 case LEAF -> !HeldSecrets.in(step, parent, node) && test.test(node.body());
-                case LEAF_LIST -> !HeldSecrets.in(step, parent, node) && Places.values(node).stream().anyMatch(test);
+                case LEAF_LIST ->
+                    !HeldSecrets.in(step, parent, node)
+                            && Places.values(node).stream().anyMatch(test);
                 case LIST -> entries(step, node, index, child, id);
                 default -> below((DataContainerNode) node, index + 1, child, inside(id, step));
             };

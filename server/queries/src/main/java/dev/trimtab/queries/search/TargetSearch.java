@@ -1,9 +1,9 @@
 package dev.trimtab.queries.search;
 
-import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.Content;
+import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.engine.schema.PathExpansion;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.Places;

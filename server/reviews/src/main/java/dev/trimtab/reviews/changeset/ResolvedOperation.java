@@ -3,7 +3,6 @@ package dev.trimtab.reviews.changeset;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.engine.json.JsonWriter;
@@ -14,6 +13,7 @@ import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.CanonicalPaths;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.engine.schema.Existence;
+import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.PathResolver;

@@ -1,7 +1,5 @@
 package dev.trimtab.reviews.changeset;
 
-import dev.trimtab.model.secret.SecretForms;
-import dev.trimtab.engine.json.Mask;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import dev.trimtab.core.authz.Action;
@@ -17,6 +15,7 @@ import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.json.Mask;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.tree.Edit;
@@ -24,6 +23,7 @@ import dev.trimtab.engine.tree.VisibleEdits;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
+import dev.trimtab.model.secret.SecretForms;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package dev.trimtab.southbound.apply;
 
-import dev.trimtab.engine.schema.HeldSecrets;
 import com.google.common.base.Ascii;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.log.Table;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.json.SecretKeys;
+import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.southbound.diff.Nodes;
@@ -108,7 +108,7 @@ public final class OverwriteNotices {
     private String value(Overwritten.Node node, DeliveryPlan plan) {
         Instance at = PathResolver.logged(plan.to().model(), node.path());
         boolean isSecret = at.schema().hasSecrets()
-|| HeldSecrets.mayBeIn(at.schema(), node.text())
+                || HeldSecrets.mayBeIn(at.schema(), node.text())
                 || plan.reads().hashed(context.policy()).contains(at);
         return switch (node.kind()) {
             case VALUE -> isSecret ? "different" : Ascii.truncate(node.text(), VALUE_MAX, "...");

@@ -1,21 +1,16 @@
 package dev.trimtab.southbound.archive;
 
-import com.google.common.cache.CacheBuilder;
-import com.google.common.cache.CacheLoader;
-import com.google.common.cache.LoadingCache;
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hashing;
 import dev.trimtab.connections.Backoff;
 import dev.trimtab.core.log.archive.DeviceArchive;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.schema.Instance;
-import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.schema.SecretPaths;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
-import dev.trimtab.model.PathElement;
 import dev.trimtab.model.Revision;
 import dev.trimtab.southbound.backend.AnswerMemory;
 import dev.trimtab.southbound.backend.Authors;
@@ -23,7 +18,6 @@ import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.diff.Nodes;
-import dev.trimtab.southbound.observe.DeviceAccounts;
 import dev.trimtab.southbound.observe.DeviceConfiguration;
 import dev.trimtab.southbound.observe.DeviceReads;
 import dev.trimtab.southbound.observe.LastComparison;
@@ -55,7 +49,6 @@ public final class Archiver {
 
     private static final Backoff RETRY = new Backoff(PAUSE, Duration.ofHours(1));
     private static final int CORRECTED_MAX = 1000;
-
 
     private final BackendContext context;
     private final Backend backend;

@@ -1,6 +1,5 @@
 package dev.trimtab.southbound.archive;
 
-import dev.trimtab.engine.schema.Match;
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.SetMultimap;
 import dev.trimtab.core.command.DestructiveEffect;
@@ -15,6 +14,7 @@ import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.tree.Edit;
@@ -151,7 +151,9 @@ public record Restore(
             String reason = fixed.get(at.path());
             if (!wasThere && (then.origin() == null || !Nodes.isKnown(then.origin(), at.path()))) {
                 reason = "the model of that time did not describe it";
-            } else if (Stream.of(version, device).flatMap(side -> side.read(at.id()).stream()).anyMatch(node -> staysSecret.test(new Match(at, node)))) {
+            } else if (Stream.of(version, device)
+                    .flatMap(side -> side.read(at.id()).stream())
+                    .anyMatch(node -> staysSecret.test(new Match(at, node)))) {
                 reason = "you may not restore this secret";
             }
             if (reason != null) {

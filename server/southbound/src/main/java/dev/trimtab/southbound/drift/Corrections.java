@@ -1,18 +1,18 @@
 package dev.trimtab.southbound.drift;
 
-import dev.trimtab.model.secret.SecretForms;
-import dev.trimtab.engine.schema.HeldSecrets;
 import com.google.common.collect.Lists;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.port.audit.Audit;
 import dev.trimtab.core.port.audit.AuditEvent;
 import dev.trimtab.engine.json.SecretKeys;
+import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.secret.SecretForms;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.observe.HashedLeaves;
 import dev.trimtab.southbound.observe.ReportedDrift;
@@ -71,7 +71,10 @@ public record Corrections(Audit audit, Principal timer) {
     private static String delivered(Overwritten.Node node, Instance at, HashedLeaves hashed) {
         return switch (node.kind()) {
             case VALUE ->
-                (at.schema().hasSecrets() || at.schema().isInSecretList() || hashed.contains(at) || HeldSecrets.mayBeIn(at.schema(), node.text())
+                (at.schema().hasSecrets()
+                                        || at.schema().isInSecretList()
+                                        || hashed.contains(at)
+                                        || HeldSecrets.mayBeIn(at.schema(), node.text())
                                 ? "another secret"
                                 : node.text())
                         + " on the device";
@@ -89,7 +92,7 @@ public record Corrections(Audit audit, Principal timer) {
     private static String overwritten(Edit edit, Instance at, HashedLeaves hashed) {
         String before = edit.before();
         boolean isOpen = !at.schema().hasSecrets()
-&& !HeldSecrets.mayBeIn(at.schema(), before)
+                && !HeldSecrets.mayBeIn(at.schema(), before)
                 && !hashed.contains(at)
                 && (Nodes.isValue(at.schema()) || edit instanceof Edit.Delete);
         return before == null

@@ -1,6 +1,5 @@
 package dev.trimtab.southbound.driver;
 
-import dev.trimtab.engine.schema.HeldSecrets;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.google.common.collect.Maps;
@@ -10,6 +9,7 @@ import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.json.Mask;
+import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
@@ -537,7 +537,10 @@ public final class DevicePreview {
     private String shown(Path path, String json) {
         HashedLeaves hashed = planner.reads().hashed(state().policy());
         return Nodes.instance(present.model(), path)
-                        .filter(at -> at.schema().hasSecrets() || at.schema().isInSecretList() || hashed.contains(at) || HeldSecrets.inJson(present.model(), at, json))
+                        .filter(at -> at.schema().hasSecrets()
+                                || at.schema().isInSecretList()
+                                || hashed.contains(at)
+                                || HeldSecrets.inJson(present.model(), at, json))
                         .isPresent()
                 ? Mask.JSON
                 : json;

@@ -1,12 +1,12 @@
 package dev.trimtab.southbound.observe;
 
-import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.json.Leaves;
 import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.engine.schema.Existence;
+import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.PathResolver;

@@ -1,10 +1,10 @@
 package dev.trimtab.southbound.preview;
 
-import dev.trimtab.engine.schema.HeldSecrets;
 import com.google.common.base.Ascii;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.southbound.control.BackendController;
@@ -87,7 +87,9 @@ record KnownDrift(BackendController backend, Drift drift) {
         String text;
         if (value == null) {
             text = "writes " + place + ", which somebody has deleted at the backend";
-        } else if (Nodes.isValue(at.schema()) && !at.schema().hasSecrets() && !HeldSecrets.mayBeIn(at.schema(), value)) {
+        } else if (Nodes.isValue(at.schema())
+                && !at.schema().hasSecrets()
+                && !HeldSecrets.mayBeIn(at.schema(), value)) {
             text = "overwrites " + place + ", which somebody has set to " + Ascii.truncate(value, VALUE_MAX, "...")
                     + " at the backend";
         } else {

@@ -1,6 +1,5 @@
 package dev.trimtab.southbound.runner;
 
-import dev.trimtab.model.secret.SecretForms;
 import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.port.audit.AuditEvent;
 import dev.trimtab.core.runtime.Pacer;
@@ -9,6 +8,7 @@ import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Revision;
+import dev.trimtab.model.secret.SecretForms;
 import dev.trimtab.southbound.apply.ResultRecorder;
 import dev.trimtab.southbound.apply.StartupSaver;
 import dev.trimtab.southbound.apply.TimedCommits;

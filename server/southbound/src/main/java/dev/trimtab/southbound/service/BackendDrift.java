@@ -1,6 +1,5 @@
 package dev.trimtab.southbound.service;
 
-import dev.trimtab.model.secret.SecretForms;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Operation;
@@ -16,6 +15,7 @@ import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.VisibleEdits;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.model.secret.SecretForms;
 import dev.trimtab.southbound.backend.Authors;
 import dev.trimtab.southbound.control.Backends;
 import dev.trimtab.southbound.diff.Nodes;

@@ -106,11 +106,10 @@ record Comparison(SystemClient client, SecretMembers secrets) {
         }
         if (members.isEmpty()
                 || members.stream()
-                        .anyMatch(member ->
-                                member.matches()
- || secrets.hides(client, object, member.getMatchingProperty())
- || SecretMembers.looksSecret(member, held)
- || SecretMembers.looksSecret(member, object.body()))) {
+                        .anyMatch(member -> member.matches()
+                                || secrets.hides(client, object, member.getMatchingProperty())
+                                || SecretMembers.looksSecret(member, held)
+                                || SecretMembers.looksSecret(member, object.body()))) {
             return Optional.of(difference(
                     object.origin(),
                     key + " with other values" + (members.isEmpty() ? "" : " at " + members),

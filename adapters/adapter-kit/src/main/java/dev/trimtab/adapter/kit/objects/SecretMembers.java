@@ -1,12 +1,12 @@
 package dev.trimtab.adapter.kit.objects;
 
-import dev.trimtab.engine.json.Jackson;
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.core.JsonPointer;
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.engine.json.Jackson;
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.model.secret.SecretDocuments;
 import java.util.ArrayList;
 import java.util.List;
-import dev.trimtab.model.secret.SecretDocuments;
-import dev.trimtab.engine.schema.SchemaNode;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +35,8 @@ record SecretMembers(@Nullable SchemaNode model) {
         JsonNode node = body;
         for (JsonPointer rest = part; !rest.matches(); rest = rest.tail()) {
             if (!node.isArray()) {
-                names.add(SecretDocuments.nameOf(rest.getMatchingProperty(), node.path("name").textValue()));
+                names.add(SecretDocuments.nameOf(
+                        rest.getMatchingProperty(), node.path("name").textValue()));
             }
             node = node.isArray() ? node.path(rest.getMatchingIndex()) : node.path(rest.getMatchingProperty());
         }

@@ -1,6 +1,5 @@
 package dev.trimtab.api.rest.identity;
 
-import dev.trimtab.model.secret.SecretForms;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -10,6 +9,7 @@ import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.secret.SecretForms;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -1,6 +1,5 @@
 package dev.trimtab.api.rest.node;
 
-import dev.trimtab.engine.schema.HeldSecrets;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import dev.trimtab.core.candidate.OtherVersion;
@@ -17,6 +16,7 @@ import dev.trimtab.engine.json.JsonReader;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.Content;
+import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.validation.ServedModel;
@@ -97,7 +97,10 @@ public final class OtherVersions {
 
     private static boolean seesAll(VisibleTarget target) {
         return target.visibility().seesAllOf(Path.ROOT)
-                && !new Match(Instance.root(target.model()), target.view().snapshot().root()).hasSecrets();
+                && !new Match(
+                                Instance.root(target.model()),
+                                target.view().snapshot().root())
+                        .hasSecrets();
     }
 
     /** Rights are rules over the paths of the target's own model, so what is hidden is taken out before the migration. */

@@ -1,7 +1,5 @@
 package dev.trimtab.api.rest.transaction;
 
-import java.util.stream.Stream;
-import dev.trimtab.model.secret.SecretForms;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -15,6 +13,7 @@ import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.type.LeafType;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.model.secret.SecretForms;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -27,6 +26,7 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Words groups of edits, with the names that the hints of their models give. For one answer, by one thread. */
@@ -107,7 +107,8 @@ public final class EditSentences {
         boolean isOpen = Optional.ofNullable(model)
                 .flatMap(one -> one.root().descendant(path))
                 .filter(node -> !node.isInSecretList() && (!node.hasSecrets() || (!countsTargets && hasOpenKeys(node))))
-                .filter(node -> Stream.of(before, after).noneMatch(value -> value != null && SecretForms.areIn(value.toString())))
+                .filter(node -> Stream.of(before, after)
+                        .noneMatch(value -> value != null && SecretForms.areIn(value.toString())))
                 .filter(node -> !(node.hasContent() && node.children().isEmpty()))
                 .isPresent();
         int depth = path.elements().size();

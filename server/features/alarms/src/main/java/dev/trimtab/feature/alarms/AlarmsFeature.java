@@ -1,6 +1,5 @@
 package dev.trimtab.feature.alarms;
 
-import dev.trimtab.feature.alarms.source.SecretRuleAlarms;
 import com.google.common.base.Suppliers;
 import dev.trimtab.access.credentials.ServerCredentials;
 import dev.trimtab.access.policy.AlarmRights;
@@ -47,6 +46,7 @@ import dev.trimtab.feature.alarms.source.BackendAlarms;
 import dev.trimtab.feature.alarms.source.EffectAlarms;
 import dev.trimtab.feature.alarms.source.NodeAlarms;
 import dev.trimtab.feature.alarms.source.RuleAlarms;
+import dev.trimtab.feature.alarms.source.SecretRuleAlarms;
 import dev.trimtab.feature.alarms.source.ServerAlarms;
 import dev.trimtab.feature.alarms.source.SubscriptionAlarms;
 import dev.trimtab.instruments.metrics.Samples;

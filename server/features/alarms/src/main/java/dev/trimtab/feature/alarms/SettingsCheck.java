@@ -176,7 +176,10 @@ record SettingsCheck(
     private Optional<String> problem(AlarmRule rule) {
         List<LoadedModel> versions = versions(rule.model());
         if (versions.isEmpty()
-                || versions.stream().anyMatch(model -> rule.leaf(model).filter(leaf -> !leaf.isSecret() && !leaf.isInSecretList()).isPresent())) {
+                || versions.stream()
+                        .anyMatch(model -> rule.leaf(model)
+                                .filter(leaf -> !leaf.isSecret() && !leaf.isInSecretList())
+                                .isPresent())) {
             return Optional.empty();
         }
         String leaf = rule.raises().needsNumbers()

@@ -1,6 +1,5 @@
 package dev.trimtab.feature.loops;
 
-import dev.trimtab.model.secret.SecretForms;
 import com.google.common.base.Ascii;
 import dev.trimtab.api.restore.BackgroundWork;
 import dev.trimtab.core.admission.AdmissionCheck;
@@ -20,6 +19,7 @@ import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.model.secret.SecretForms;
 import dev.trimtab.reviews.changerequest.ApprovalGate;
 import java.time.Duration;
 import java.time.Instant;
@@ -170,8 +170,9 @@ final class GuardRails implements AdmissionCheck {
             return "";
         }
         LeafChange first = changes.getFirst();
-        String value =
-                first.schema().isSecret() ? "another secret" : SecretForms.masked(Objects.requireNonNullElse(first.after(), "nothing"));
+        String value = first.schema().isSecret()
+                ? "another secret"
+                : SecretForms.masked(Objects.requireNonNullElse(first.after(), "nothing"));
         return "; it wanted to set " + first.path() + " of " + first.target() + " to "
                 + Ascii.truncate(value, VALUE_MAX, "...")
                 + (changes.size() > 1 ? ", and to change " + (changes.size() - 1) + " more" : "");

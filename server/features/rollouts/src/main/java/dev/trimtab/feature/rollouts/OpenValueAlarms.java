@@ -1,5 +1,7 @@
 package dev.trimtab.feature.rollouts;
 
+import dev.trimtab.core.feed.TargetView;
+import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.port.alarm.AlarmSource;
 import dev.trimtab.core.port.alarm.AlarmType;
 import dev.trimtab.core.port.alarm.Finding;
@@ -7,8 +9,6 @@ import dev.trimtab.core.port.alarm.Findings;
 import dev.trimtab.core.port.alarm.Resource;
 import dev.trimtab.core.port.alarm.Severity;
 import dev.trimtab.core.target.TargetSnapshot;
-import dev.trimtab.core.feed.TargetView;
-import dev.trimtab.core.feed.Targets;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.tree.SecretLeaves;
 import dev.trimtab.model.Path;
@@ -23,7 +23,8 @@ import java.util.stream.Collectors;
 /** Stored Helm values that have a secret, and are not given as secrets. They are delivered as plain text. */
 final class OpenValueAlarms implements AlarmSource {
     private static final AlarmType IN_VALUES = new AlarmType(
-            "secret-in-values", "Give each of them in the list value, as secret or secret-json, and change the secrets.");
+            "secret-in-values",
+            "Give each of them in the list value, as secret or secret-json, and change the secrets.");
     private static final int NAMED_MAX = 3;
 
     private final Targets targets;
@@ -54,7 +55,8 @@ final class OpenValueAlarms implements AlarmSource {
             Checked found = last != null && last.revision().equals(target.revision()) ? last : check(target);
             now.put(target.target(), found);
             if (!found.leaves().isEmpty()) {
-                findings.raise(new Finding(IN_VALUES.at(Resource.of(target.target())), Severity.MAJOR, text(found.leaves())));
+                findings.raise(
+                        new Finding(IN_VALUES.at(Resource.of(target.target())), Severity.MAJOR, text(found.leaves())));
             }
         }
         checked = now;

@@ -98,9 +98,6 @@ public record AlarmRule(
     public Optional<SchemaNode> leaf(LoadedModel in) {
         boolean isOfAlarms = in.id().equals(SystemModel.ID) && leaves.overlaps(AlarmTree.ALARMS);
         return leaves.in(in)
-                .filter(leaf -> !isOfAlarms
-                        && !leaf.config()
-                        && !leaf.isSecretInYang()
-                        && raises.fits(leaf));
+                .filter(leaf -> !isOfAlarms && !leaf.config() && !leaf.isSecretInYang() && raises.fits(leaf));
     }
 }

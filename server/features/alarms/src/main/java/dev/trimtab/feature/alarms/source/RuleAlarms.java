@@ -1,6 +1,5 @@
 package dev.trimtab.feature.alarms.source;
 
-import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.api.rest.http.Urls;
 import dev.trimtab.core.authz.RulePattern;
 import dev.trimtab.core.feed.TargetChanges.Aspect;
@@ -15,6 +14,7 @@ import dev.trimtab.core.port.alarm.Resource;
 import dev.trimtab.core.read.DataNode;
 import dev.trimtab.core.read.LeafValues;
 import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.engine.schema.SchemaNode;

@@ -2,6 +2,8 @@ package dev.trimtab.feature.alarms.source;
 
 import dev.trimtab.core.admission.AdmissionChain;
 import dev.trimtab.core.admission.RulePaths;
+import dev.trimtab.core.feed.TargetView;
+import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.port.alarm.AlarmSource;
 import dev.trimtab.core.port.alarm.AlarmType;
 import dev.trimtab.core.port.alarm.Finding;
@@ -9,8 +11,6 @@ import dev.trimtab.core.port.alarm.Findings;
 import dev.trimtab.core.port.alarm.Resource;
 import dev.trimtab.core.port.alarm.Severity;
 import dev.trimtab.core.target.TargetSnapshot;
-import dev.trimtab.core.feed.TargetView;
-import dev.trimtab.core.feed.Targets;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
@@ -64,7 +64,8 @@ public final class SecretRuleAlarms implements AlarmSource {
     private Optional<Finding> finding(RulePaths rule) {
         return targets.all().stream()
                 .filter(view -> view.model().root().hasMarks()
-                        && rule.isFor().test(view.snapshot().target(), view.model().id()))
+                        && rule.isFor()
+                                .test(view.snapshot().target(), view.model().id()))
                 .map(TargetView::model)
                 .distinct()
                 .flatMap(model -> rule.paths().stream().flatMap(path -> model.root().descendant(path).stream()))
@@ -75,7 +76,8 @@ public final class SecretRuleAlarms implements AlarmSource {
                 .map(leaf -> new Finding(
                         ON_SECRET.at(Resource.of(TargetId.SYSTEM, rule.entry()), rule.name()),
                         Severity.WARNING,
-                        "The secret " + leaf + " is used by " + (rule.name().startsWith("a ") ? "" : "the ") + rule.name()));
+                        "The secret " + leaf + " is used by " + (rule.name().startsWith("a ") ? "" : "the ")
+                                + rule.name()));
     }
 
     @Override

@@ -1,6 +1,5 @@
 package dev.trimtab.feature.gitops.files;
 
-import dev.trimtab.engine.schema.HeldSecrets;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.git.AdapterHeader;
@@ -8,6 +7,7 @@ import dev.trimtab.documents.DocumentException;
 import dev.trimtab.documents.DocumentReader;
 import dev.trimtab.documents.Node;
 import dev.trimtab.documents.Sealed;
+import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.schema.SchemaNode.Kind;
 import dev.trimtab.model.Path;

@@ -1,7 +1,6 @@
 package dev.trimtab.feature.gitops.files;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.trimtab.engine.schema.HeldSecrets;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.claims.Claims;
 import dev.trimtab.claims.NodeKey;
@@ -14,6 +13,7 @@ import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.memory.WorkingMemory;
 import dev.trimtab.engine.schema.Content;
+import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.PathExpansion;
@@ -163,7 +163,8 @@ public record LiveFiles(VisibleTarget visible, Claims claims) {
     public boolean isSecret(Merge.Place place) {
         return root().descendant(place.path())
                 .filter(schema -> Values.isLeaf(schema) && !schema.isKey())
-                .filter(schema -> isSecret(schema, place.path(), place.ours()) || isSecret(schema, place.path(), place.theirs()))
+                .filter(schema ->
+                        isSecret(schema, place.path(), place.ours()) || isSecret(schema, place.path(), place.theirs()))
                 .isPresent();
     }
 

@@ -68,7 +68,9 @@ public final class Merge {
             return ours;
         }
         if (Values.isLeaf(schema)) {
-            return ours != null && isMask(theirs) && LiveFiles.isSecret(schema, path, ours) ? ours : leaf(path, ours, base, theirs);
+            return ours != null && isMask(theirs) && LiveFiles.isSecret(schema, path, ours)
+                    ? ours
+                    : leaf(path, ours, base, theirs);
         }
         if (schema.kind() == Kind.LIST && path.elements().getLast().keys().isEmpty()) {
             return list(schema, path, ours, base, theirs);

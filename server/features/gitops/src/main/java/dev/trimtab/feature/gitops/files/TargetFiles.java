@@ -1,6 +1,5 @@
 package dev.trimtab.feature.gitops.files;
 
-import dev.trimtab.engine.schema.HeldSecrets;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.DecimalNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -15,6 +14,7 @@ import dev.trimtab.documents.edit.YamlText;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.json.Mask;
 import dev.trimtab.engine.json.SecretKeys;
+import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.schema.SchemaNode.Kind;
 import dev.trimtab.model.Path;
@@ -139,7 +139,7 @@ public final class TargetFiles {
         SchemaNode schema = name.equals(Layout.REST) ? root : lists.get(folderOf(name));
         try {
             return schema != null
-&& (schema.hasMarks() || HeldSecrets.mayBeIn(schema, text(files.get(name))))
+                    && (schema.hasMarks() || HeldSecrets.mayBeIn(schema, text(files.get(name))))
                     && parse(name, schema, text(files.get(name))).hasPlainSecrets();
         } catch (DocumentException | FileException _) {
             return false;
@@ -416,12 +416,7 @@ public final class TargetFiles {
         }
         if (value.isArray()) {
             return Values.array(value.valueStream()
-                    .map(entry -> written(
-                            schema,
-                            Values.entry(schema, path, entry),
-                            entry,
-                            known,
-                            references))
+                    .map(entry -> written(schema, Values.entry(schema, path, entry), entry, known, references))
                     .toList());
         }
         ObjectNode members = Values.object();

@@ -161,8 +161,7 @@ public record Exporter(ReadService reads, Authorities authorities, SealingKeys k
             LiveFiles live, Path top, TargetFiles old, Collection<Path> hidden, Export export) {
         String name = Layout.file(live.root(), top);
         ObjectNode content = Objects.requireNonNull(live.read(top));
-        boolean isMasked = !hidden.isEmpty()
-                || content.toString().contains(Mask.JSON);
+        boolean isMasked = !hidden.isEmpty() || content.toString().contains(Mask.JSON);
         if (isMasked) {
             export.masked().add(live.target());
         }

@@ -2,11 +2,11 @@ package dev.trimtab.feature.services.render;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.claims.Claim;
 import dev.trimtab.claims.NodeKey;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.json.JsonWriter;
+import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LeafLists;
 import dev.trimtab.engine.schema.LoadedModel;

@@ -86,15 +86,15 @@ record BindingCheck(SystemSection<Bindings> section, Models models) implements A
         List<Violation> violations = new ArrayList<>();
         after.dials().stream()
                 .filter(dial -> !before.dials().contains(dial))
-                .forEach(dial -> problem(dial.leaf(), leaf -> Dial.canShow(leaf) && isOpen(leaf), "a config false number or boolean", others(dial))
+                .forEach(dial -> problem(
+                                dial.leaf(),
+                                leaf -> Dial.canShow(leaf) && isOpen(leaf),
+                                "a config false number or boolean",
+                                others(dial))
                         .ifPresent(problem -> violations.add(violation("dial", dial.leaf(), problem))));
         after.scrapes().stream()
                 .filter(scrape -> !before.scrapes().contains(scrape))
-                .forEach(scrape -> problem(
-                                scrape.leaf(),
-                                BindingCheck::isOpen,
-                                "a leaf that is not secret",
-                                List.of())
+                .forEach(scrape -> problem(scrape.leaf(), BindingCheck::isOpen, "a leaf that is not secret", List.of())
                         .ifPresent(problem -> violations.add(violation("scrape", scrape.leaf(), problem))));
         return Verdict.ofSettings(violations);
     }
