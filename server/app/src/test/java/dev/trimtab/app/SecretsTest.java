@@ -472,7 +472,7 @@ class SecretsTest {
     @Test
     void markHidesEntriesFromAStreamThatIsOpenAndFromEveryQuery() {
         ok("admin", "PUT", "/api/v1/models/traps/1.0.0", """
-     {"source": [{"file-name": "traps.yang", "implemented": true, "text": "module traps { namespace urn:t; prefix t; \
+     {"source": [{"file-name": "hosts.yang", "implemented": true, "text": "module hosts { namespace urn:t; prefix t; \
      list host { key id; leaf id { type string; } leaf used { type leafref { path ../community/name; } } \
      list community { key name; leaf name { type string; } } } }"}]}""");
         ok("admin", "POST", "/api/v1/targets", "{'name': 'agent', 'model': 'traps', 'version': '1.0.0'}");

@@ -19,7 +19,8 @@ public final class SecretForms {
             "LS0tLS1CRUdJTiB(?:QUklWQVRF|SU0EgUFJJVkFURS|FQyBQUklWQVRF|PUEVOU1NIIFBSSVZBVEU)[\\w+/=]*+",
             "AGE-SECRET-KEY-1\\w++",
             // The hashes of crypt(5), and what Cisco, Juniper, Arista, Nokia and Huawei write in the same way.
-            "(?<![\\w$])\\$(?:[0-9]{1,2}[a-y]?|g?y|md5|sha1|apr1|ar2|aes[0-9]*|argon2i?d?|scrypt|pbkdf2[\\w-]*+)\\$(?=[^\\s\"]*?[\\w./+=-]{4})[^\\s\"]{6,}+",
+            "(?:(?<![\\w$])|(?<=\\\\[bfnrt]))\\$(?:[0-9]{1,2}[a-y]?|g?y|md5|sha1|apr1|ar2|aes[0-9]*|argon2i?d?|scrypt|pbkdf2[\\w-]*+)"
+                    + "\\$(?![<\\[({]|\\.\\*)(?=[^\\s\"]{0,64}?[\\w./+=-]{4})[^\\s\"]{6,}+",
             "\\{(?:S?SHA[0-9]*|S?MD5|CRYPT|ARGON2|PBKDF2[\\w-]*+)}[^\\s\"]{8,}+",
             "SCRAM-SHA-[0-9]++\\$[^\\s\"]++",
             // The encrypted texts of Huawei and SR OS, and Cisco's type 7 in a command.

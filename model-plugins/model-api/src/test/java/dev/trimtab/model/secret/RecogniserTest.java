@@ -107,6 +107,7 @@ class RecogniserTest {
             })
     void formMakesAValueSecret(String value) {
         assertThat(SecretForms.areIn(value)).isTrue();
+        assertThat(SecretForms.areIn("{\"text\":\"first line\\n" + value.replace("\n", "\\n") + "\"}")).isTrue();
         assertThat(SecretForms.masked("it refuses '" + value + "'"))
                 .contains(SecretForms.MASK)
                 .doesNotContain("hush");
@@ -119,6 +120,8 @@ class RecogniserTest {
                 "Paste the text after -----BEGIN PRIVATE KEY----- here",
                 "costs $5 or $6 a month",
                 "^(a|b)$1$2",
+                "$0$<clear text password>",
+                "$0$.*|$1$[a-zA-Z0-9./]{1,8}$[a-zA-Z0-9./]{22}",
                 "git@example.org:ops/edge.git",
                 "ssh://git@example.org:22/edge.git",
                 "oci://registry.example.org:5000/app@sha256:0123",

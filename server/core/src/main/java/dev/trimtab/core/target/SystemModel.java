@@ -1,5 +1,8 @@
 package dev.trimtab.core.target;
 
+import dev.trimtab.engine.schema.SecretPaths;
+import java.util.Set;
+import java.util.List;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.ModelId;
@@ -17,7 +20,7 @@ public final class SystemModel {
      * @throws IllegalStateException when a resource is not there: the program was packed wrongly
      */
     public static LoadedModel load() {
-        return LoadedModel.load(new ModelDescription(
+        LoadedModel model = LoadedModel.load(new ModelDescription(
                 ID,
                 "The server's own configuration",
                 new YangResources(SystemModel.class.getClassLoader())
@@ -35,5 +38,8 @@ public final class SystemModel {
                         .imported("yang/extensions/1.0.0", "trimtab-extensions", "trimtab-waves")
                         .imported("META-INF/yang", "ietf-inet-types@2013-07-15", "ietf-yang-types@2013-07-15")
                         .sources()));
+        // The YANG of a model has examples of hashes, and may be large.
+        model.mark(new SecretPaths(SecretPaths.Defaults.VALUES, List.of(), Set.of(), Set.of("/system/models/model/source")));
+        return model;
     }
 }

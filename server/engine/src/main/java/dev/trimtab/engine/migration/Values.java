@@ -72,7 +72,7 @@ final class Values {
 
     private void put(SchemaNode old, NormalizedNode node, Path path, Goal goal) {
         if (isMasked(old, node)) {
-            putMask(path, goal);
+            putMask(old, path, goal);
             return;
         }
 
@@ -92,9 +92,9 @@ final class Values {
         return old.isSecret() ? Mask.isIn(node) : Mask.isIn(node) && Mask.isTextOf(node);
     }
 
-    private void putMask(Path path, Goal goal) {
+    private void putMask(SchemaNode old, Path path, Goal goal) {
         SchemaNode leaf = goal.leaf();
-        if (leaf.isSecret() || leaf.canHoldSecret()) {
+        if (leaf.isSecret() || (!old.isSecret() && leaf.canHoldSecret())) {
             goal.draft().put(leaf, leaf.kind() == Kind.LEAF_LIST ? List.of(Mask.KEPT) : Mask.KEPT);
         } else {
             lost(path, Mask.TEXT, "the value is secret");

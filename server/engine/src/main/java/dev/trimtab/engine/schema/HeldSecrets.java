@@ -1,8 +1,11 @@
 package dev.trimtab.engine.schema;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.cache.LoadingCache;
+import com.google.common.cache.CacheLoader;
+import com.google.common.cache.CacheBuilder;
+import java.util.Base64;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.engine.failure.FailureException;
@@ -33,6 +36,11 @@ public final class HeldSecrets {
                     .map(ServiceLoader.Provider::get)
                     .flatMap(reader -> reader.leaves().stream().map(leaf -> Map.entry(leaf, reader)))
                     .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
+
+    /** Whether a key may be the name of a secret. The labels of all targets have the same few keys. */
+    private static final LoadingCache<String, Boolean> NAMES_SECRET = CacheBuilder.newBuilder()
+            .maximumSize(1000)
+            .build(CacheLoader.from(key -> !SecretDocuments.in(List.of(key), "any").isEmpty()));
 
     private HeldSecrets() {}
 
@@ -107,11 +115,8 @@ public final class HeldSecrets {
             SchemaNode below = child instanceof DataContainerChild && !(child instanceof ChoiceNode)
                     ? schema.child(child.name().getNodeType())
                     : schema;
-            if (below != null
-                    && in(
-                            below,
-                            child instanceof DataContainerNode && !(child instanceof ChoiceNode) ? "" : own,
-                            child)) {
+            boolean keepsKey = child instanceof ChoiceNode || !(child instanceof DataContainerNode);
+            if (below != null && in(below, keepsKey ? own : "", child)) {
                 return true;
             }
         }
@@ -121,7 +126,7 @@ public final class HeldSecrets {
     private static boolean inValue(SchemaNode leaf, String key, Object value) {
         return switch (value) {
             case String text -> inText(leaf, key, text);
-            case byte[] bytes -> inText(leaf, key, new String(bytes, ISO_8859_1));
+            case byte[] bytes -> inText(leaf, key, Base64.getEncoder().encodeToString(bytes));
             case Value.Text(String text) -> inText(leaf, key, text);
             case Value.Binary(byte[] bytes) -> inValue(leaf, key, bytes);
             case Value.Json(byte[] json, boolean _) -> inText(leaf, key, new String(json, UTF_8));
@@ -131,10 +136,10 @@ public final class HeldSecrets {
     }
 
     private static boolean inText(SchemaNode leaf, String key, String text) {
-        return (SecretForms.areIn(text) || (leaf.hasContent() && inContent(leaf, key, text)))
-                && !leaf.isKey()
-                && !leaf.repeatsKey()
-                && !leaf.isCalledPublic();
+        return !leaf.isKey()
+                && !leaf.isCalledPublic()
+                && (SecretForms.areIn(text) || (leaf.hasContent() && inContent(leaf, key, text)))
+                && !leaf.repeatsKey();
     }
 
     /** Whether more than the form of a leaf's text can make it secret: the names in it, or the key beside it. */
@@ -153,7 +158,7 @@ public final class HeldSecrets {
             return reader.hasSecret(leaf.name(), key, text);
         }
         if (leaf.kind() == SchemaNode.Kind.LEAF) {
-            return SecretDocuments.areIn(List.of(key), text);
+            return NAMES_SECRET.getUnchecked(key) && SecretDocuments.areIn(List.of(key), text);
         }
         try {
             return SecretDocuments.areIn(List.of(leaf.name()), Jackson.JSON.readValue(text, Object.class));

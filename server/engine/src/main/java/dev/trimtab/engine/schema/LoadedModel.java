@@ -158,7 +158,9 @@ public final class LoadedModel {
         MarkedSecrets next = secretsOf(settings);
         next.ways().forEach(node -> node.mark(next));
         Sets.difference(marks.ways(), next.ways()).forEach(node -> node.mark(null));
-        root.callPublic(settings.openIn(root));
+        if (!settings.equals(marks.settings())) {
+            root.callPublic(settings.openIn(root));
+        }
         marks = next;
         copies.forEach(copy -> copy.mark(settings));
     }

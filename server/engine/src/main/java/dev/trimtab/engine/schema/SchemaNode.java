@@ -65,8 +65,7 @@ public final class SchemaNode {
     /** Null unless a marked leaf is here or below. */
     private volatile @Nullable MarkedSecrets marks;
 
-    /** Of the root: the nodes at and below which no value is taken for a secret. */
-    private volatile Set<SchemaNode> calledPublic = Set.of();
+    private volatile boolean calledPublic;
 
     private int index;
     private List<SchemaNode> annotations = List.of();
@@ -428,13 +427,15 @@ public final class SchemaNode {
         marks = all;
     }
 
-    void callPublic(Set<SchemaNode> nodes) {
-        calledPublic = nodes;
+    /** @param open the nodes at and below which no value is taken for a secret */
+    void callPublic(Set<SchemaNode> open) {
+        calledPublic = open.contains(this) || (parent != null && parent.calledPublic);
+        children.forEach(child -> child.callPublic(open));
     }
 
     /** Whether the model's settings exempt it, or a node above it, from the defaults. */
     boolean isCalledPublic() {
-        return Stream.iterate(this, Objects::nonNull, SchemaNode::parent).anyMatch(root().calledPublic::contains);
+        return calledPublic;
     }
 
     /** Whether this node or one below it {@linkplain HeldSecrets#hasContent has content}. */

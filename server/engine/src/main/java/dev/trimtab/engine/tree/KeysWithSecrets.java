@@ -1,5 +1,7 @@
 package dev.trimtab.engine.tree;
 
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodeContainer;
+import org.opendaylight.yangtools.yang.data.api.schema.MapEntryNode;
 import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.engine.schema.LoadedModel;
@@ -22,9 +24,9 @@ public final class KeysWithSecrets {
     public static List<Violation> in(
             LoadedModel model, List<Edit> edits, @Nullable NormalizedNode before, @Nullable NormalizedNode after) {
         return edits.stream()
-                .filter(edit -> edit instanceof Edit.Put put && SecretForms.areIn(put.json()))
+                .filter(edit -> edit instanceof Edit.Put put && put.json().contains("{"))
                 .map(edit -> PathResolver.logged(model, edit.path()))
-                .flatMap(at -> NormalizedNodes.findNode(after, at.id()).stream()
+                .flatMap(at -> NormalizedNodes.findNode(after, at.id()).filter(KeysWithSecrets::hasSuchKey).stream()
                         .flatMap(node -> SecretLeaves.matching(at, node, leaf -> isNew(leaf, before)).stream()))
                 .limit(VIOLATIONS_MAX)
                 .map(key -> new Violation(
@@ -35,6 +37,13 @@ public final class KeysWithSecrets {
                                 + key.instance().schema() + " with 'trimtab models secrets'",
                         null))
                 .toList();
+    }
+
+    private static boolean hasSuchKey(NormalizedNode node) {
+        return (node instanceof MapEntryNode entry
+                        && entry.name().values().stream().anyMatch(key -> key instanceof String text && SecretForms.areIn(text)))
+                || (node instanceof NormalizedNodeContainer<?> container
+                        && container.body().stream().anyMatch(KeysWithSecrets::hasSuchKey));
     }
 
     private static boolean isNew(Match leaf, @Nullable NormalizedNode before) {

@@ -33,9 +33,9 @@ public final class InvalidValueException extends RuntimeException {
         return message.substring(0, halves ? MESSAGE_MAX - 1 : MESSAGE_MAX) + "…";
     }
 
-    /** The same without a word of the value, which is secret. */
+    /** The same without a word of the value, which is secret. The message of a pattern has none. */
     public InvalidValueException withoutValue() {
-        return new InvalidValueException(rule, "the value, which is secret, does not fit the type of its leaf", appTag);
+        return rule.equals("pattern") ? this : new InvalidValueException(rule, "the value, which is secret, does not fit the type of its leaf", appTag);
     }
 
     public static InvalidValueException type(String message) {
