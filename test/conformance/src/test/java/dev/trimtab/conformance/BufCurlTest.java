@@ -98,6 +98,23 @@ class BufCurlTest {
     }
 
     @Test
+    @DisplayName("CSB-1: a subscription to the configuration only has no state")
+    void subscribesToTheConfiguration() {
+        String request = """
+                {"subscribe": {"prefix": {"target": "system"}, "mode": "ONCE", "encoding": "PROTO",
+                               "subscription": [{"path": {"elem": [{"name": "system"}, {"name": "targets"}]}}]},
+                 "extension": [%s]}""";
+
+        Program.Outcome outcome = call("Subscribe", request.formatted("{\"configSubscription\": {\"start\": {}}}"));
+
+        assertThat(outcome.out())
+                .as(outcome.text())
+                .contains("\"model\"", "syncResponse")
+                .doesNotContain("\"state\"");
+        assertThat(call("Subscribe", request.formatted("")).out()).contains("\"state\"");
+    }
+
+    @Test
     void refusesEncoding() {
         Program.Outcome outcome =
                 call("Get", "{\"prefix\": {\"target\": \"acme\"}, \"path\": [{}], \"encoding\": \"BYTES\"}");

@@ -40,7 +40,12 @@ final class Extensions {
     static void checkSubscribe(List<Extension> extensions) {
         for (Extension extension : extensions) {
             switch (extension.getExtCase()) {
-                case COMMIT, CONFIG_SUBSCRIPTION -> throw unsupported(extension, "Subscribe");
+                case COMMIT -> throw unsupported(extension, "Subscribe");
+                case CONFIG_SUBSCRIPTION -> {
+                    if (!extension.getConfigSubscription().hasStart()) {
+                        throw malformed("the config subscription extension of a request needs the action start");
+                    }
+                }
                 case DEPTH, HISTORY, MASTER_ARBITRATION, REGISTERED_EXT, EXT_NOT_SET -> {}
             }
         }

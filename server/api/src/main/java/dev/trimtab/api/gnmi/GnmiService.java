@@ -35,6 +35,7 @@ final class GnmiService extends gNMIGrpc.gNMIImplBase {
                 requests,
                 services.reads(),
                 services.past(),
+                services.transactions(),
                 clock,
                 settings.stallMax(),
                 new Deltas(),

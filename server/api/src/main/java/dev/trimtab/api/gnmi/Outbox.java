@@ -25,6 +25,7 @@ final class Outbox {
     private final OpenRequest memory;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition ready = lock.newCondition();
+    private long notifications;
 
     /** To be made before the call's method returns: gRPC takes handlers only until then. */
     Outbox(ServerCallStreamObserver<SubscribeResponse> observer, Duration stallMax, OpenRequest memory) {
@@ -45,10 +46,22 @@ final class Outbox {
 
     /** Sends at once; {@link #awaitRoom} comes before the next one. */
     void send(Notification notification, List<Extension> extensions) {
+        notifications++;
         send(SubscribeResponse.newBuilder()
                 .setUpdate(notification)
                 .addAllExtension(extensions)
                 .build());
+    }
+
+    /** Sends a response that has nothing but an extension. */
+    void send(Extension extension) throws InterruptedException {
+        send(SubscribeResponse.newBuilder().addExtension(extension).build());
+        awaitRoom();
+    }
+
+    /** The number of notifications that were sent. */
+    long notifications() {
+        return notifications;
     }
 
     /** Says that everything that was there when the client asked has been sent. */

@@ -12,7 +12,12 @@ import java.util.Iterator;
 import java.util.List;
 
 /** Sends what a subscription wants of the past of its one target, with the sync response at its place. */
-record PastValues(SubscribeCall.Services services, SubscriptionPlan plan, WatchedTargets targets, ValueSender sender) {
+record PastValues(
+        SubscribeCall.Services services,
+        SubscriptionPlan plan,
+        WatchedTargets targets,
+        ValueSender sender,
+        CommitBoundaries boundaries) {
     /** A client's clock may be ahead by so much. */
     private static final Duration AHEAD_MAX = Duration.ofSeconds(5);
 
@@ -38,17 +43,18 @@ record PastValues(SubscribeCall.Services services, SubscriptionPlan plan, Watche
         Replay replay = services.past().replay(present);
         switch (plan.start()) {
             case SubscriptionStart.Resume(Revision after) -> {
-                changes(replay.after(replay.at(after)));
+                changes(replay.after(replay.at(after)), false);
                 if (!plan.updatesOnly()) {
                     sender.unrecorded(present);
                 }
                 sender.sync(List.of(present));
+                boundaries.end();
             }
             case SubscriptionStart.Snapshot(Instant time) -> snapshot(replay.at(time, false), present);
             case SubscriptionStart.Range(Instant start, var _) -> {
                 VisibleTarget first = replay.at(start.minusNanos(1), true);
                 snapshot(first, present);
-                changes(replay.after(first));
+                changes(replay.after(first), true);
             }
             case SubscriptionStart.Now _ -> throw new IllegalStateException("the plan wants nothing of the past");
         }
@@ -61,17 +67,19 @@ record PastValues(SubscribeCall.Services services, SubscriptionPlan plan, Watche
         sender.sync(List.of(then));
     }
 
-    private void changes(Iterator<Change> changes) throws InterruptedException {
+    private void changes(Iterator<Change> changes, boolean isAfterSync) throws InterruptedException {
         while (changes.hasNext()) {
             Change change = changes.next();
             if (!change.time().isBefore(plan.start().end())) {
                 return;
             }
             targets.recheck();
-            sender.change(
-                    targets.watched(change.target()).orElseThrow(() -> Targets.notFound(change.target())),
-                    change,
-                    List.of());
+            WatchedTarget target =
+                    targets.watched(change.target()).orElseThrow(() -> Targets.notFound(change.target()));
+            boundaries.sendWithoutBoundary(change, () -> sender.change(target, change, List.of()));
+            if (isAfterSync) {
+                boundaries.end();
+            }
         }
     }
 }

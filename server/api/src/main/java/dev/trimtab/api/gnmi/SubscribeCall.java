@@ -5,6 +5,7 @@ import dev.trimtab.api.memory.RequestMemory;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.runtime.Shares;
+import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.engine.memory.WorkingMemory;
 import dev.trimtab.proto.gnmi.SubscribeRequest;
 import dev.trimtab.proto.gnmi.SubscribeResponse;
@@ -54,6 +55,7 @@ final class SubscribeCall implements StreamObserver<SubscribeRequest> {
             Requests requests,
             ReadService reads,
             PastService past,
+            TransactionService transactions,
             InstantSource clock,
             Duration stallMax,
 

@@ -17,6 +17,7 @@ import java.util.List;
  * @param prefix of the answers: the target that the request names, and the origin of its prefix
  * @param withRevisions whether the answers name revisions
  * @param updatesOnly whether the present values are left out
+ * @param configOnly whether the request has the config subscription extension
  * @param depth levels below what a path names, 0 for all
  * @param paths in the order of the request
  */
@@ -25,6 +26,7 @@ record SubscriptionPlan(
         SubscriptionList.Mode mode,
         ValueEncoding encoding,
         boolean updatesOnly,
+        boolean configOnly,
         int depth,
         SubscriptionStart start,
         boolean withRevisions,
@@ -40,6 +42,18 @@ record SubscriptionPlan(
 
     SubscriptionPlan {
         paths = List.copyOf(paths);
+    }
+
+    /** Whether state is sent beside the configuration. */
+    boolean hasState() {
+        return !configOnly && !start.isHistory();
+    }
+
+    /** Whether the notifications of each transaction end with {@code sync_done}. */
+    boolean hasCommitBoundaries() {
+        return configOnly
+                && mode == SubscriptionList.Mode.STREAM
+                && !paths.stream().allMatch(SubscribedPath::sampled);
     }
 
     /** About what one copy of its paths takes of the heap. */
@@ -91,6 +105,8 @@ record SubscriptionPlan(
                 list.getMode(),
                 ValueEncoding.of(list.getEncoding(), list.getEncodingValue()),
                 list.getUpdatesOnly(),
+                Extensions.one(extensions, Extension.ExtCase.CONFIG_SUBSCRIPTION)
+                        .isPresent(),
                 Extensions.depth(extensions),
                 start,
                 given.areWanted(extensions) || start instanceof SubscriptionStart.Resume,

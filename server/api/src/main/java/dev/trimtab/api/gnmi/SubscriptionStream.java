@@ -32,6 +32,7 @@ final class SubscriptionStream {
     private final PastValues past;
     private final WatchedTargets targets;
     private final ValueSender sender;
+    private final CommitBoundaries boundaries;
     private final ReportedChanges reported;
     private final StreamedState state;
     private final List<Sampler> samplers = new ArrayList<>();
@@ -51,7 +52,8 @@ final class SubscriptionStream {
         this.reported = new ReportedChanges(services.reads());
         this.state = new StreamedState(services.reads(), plan);
         this.sender = new ValueSender(plan, outbox, services.deltas(), services.clock());
-        this.past = new PastValues(services, plan, targets, sender);
+        this.boundaries = new CommitBoundaries(services, plan, targets, outbox);
+        this.past = new PastValues(services, plan, targets, sender, boundaries);
     }
 
     /** The present values, then the sync response; ONCE is this, and POLL is this for each poll. */
@@ -63,7 +65,7 @@ final class SubscriptionStream {
 
     private void send(List<VisibleTarget> views) throws InterruptedException {
         Iterable<VisibleTarget> withState =
-                plan.mode() == SubscriptionList.Mode.STREAM || plan.start().isHistory() ? views : state.read(views);
+                plan.mode() == SubscriptionList.Mode.STREAM || !plan.hasState() ? views : state.read(views);
         if (!(plan.start() instanceof SubscriptionStart.Now)) {
             past.send(withState.iterator().next());
             return;
@@ -80,7 +82,7 @@ final class SubscriptionStream {
     void follow() throws InterruptedException {
         past.awaitStart();
         try (state) {
-            if (!plan.start().isHistory()) {
+            if (plan.hasState()) {
                 state.follow(targets.views());
             }
             try (ChangeFeed.Cursor cursor =
@@ -106,8 +108,11 @@ final class SubscriptionStream {
                         if (!change.time().isBefore(plan.start().end())) {
                             return;
                         }
-                        send(change);
+                        if (change.tree() == Change.Tree.INTENDED || plan.hasState()) {
+                            boundaries.send(change, () -> send(change));
+                        }
                     }
+                    boundaries.reached(cursor.position());
                 }
                 case ChangeFeed.Batch.Lagged() ->
                     throw new Failure.Throttled(
@@ -127,7 +132,7 @@ final class SubscriptionStream {
         List<VisibleTarget> present = targets.begin();
         cursor.moveTo(targets.since());
         send(present);
-        if (!plan.start().isHistory()) {
+        if (plan.hasState()) {
             present.forEach(target -> reported.sent(target.view()));
             present.forEach(state::join);
         }
@@ -145,14 +150,15 @@ final class SubscriptionStream {
     private void send(Change change) throws InterruptedException {
         Optional<VisibleTarget> joined = targets.joins(change);
         if (joined.isPresent()) {
-            state.join(joined.get());
+            if (plan.hasState()) {
+                state.join(joined.get());
+                reported.sent(joined.get().view());
+            }
             sender.present(joined.get(), true);
-            reported.sent(joined.get().view());
             return;
         }
         Optional<WatchedTarget> target = targets.of(change);
-        if (target.isPresent()
-                && (change.tree() == Change.Tree.INTENDED || !plan.start().isHistory())) {
+        if (target.isPresent()) {
             sender.change(target.get(), change, samplers);
         }
     }

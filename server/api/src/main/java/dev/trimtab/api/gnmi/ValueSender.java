@@ -37,7 +37,7 @@ final class ValueSender {
         this.plan = plan;
         this.outbox = outbox;
         this.deltas = deltas;
-        this.options = options(plan.start().isHistory() ? Content.CONFIG : Content.ALL);
+        this.options = options(plan.hasState() ? Content.ALL : Content.CONFIG);
     }
 
     private JsonWriter.Options options(Content content) {
@@ -64,7 +64,7 @@ final class ValueSender {
         for (int i = 0; i < plan.paths().size(); i++) {
             if (plan.paths().get(i).sampled()) {
                 sample(target, i, false);
-            } else {
+            } else if (plan.hasState()) {
                 present(target, i, target.view().time(), false, options(Content.STATE));
             }
         }

@@ -54,6 +54,11 @@ final class WatchedTargets {
         return single != null;
     }
 
+    /** The principal as it was last checked. */
+    Principal principal() {
+        return principal;
+    }
+
     /** The present views, for whom the principal is now, in the order of the targets' names. */
     List<VisibleTarget> views() {
         principal = sender.get();

@@ -152,6 +152,7 @@ final class GnmiFixture implements AutoCloseable {
                 (action == Action.WRITE || action == Action.PROPOSE)
                         ? PolicyDecision.NOTHING
                         : PolicyDecision.EVERYTHING;
+            case "operator" -> action == Action.REVEAL ? PolicyDecision.NOTHING : PolicyDecision.EVERYTHING;
             case "writer" ->
                 action == Action.WRITE
                         ? PolicyDecision.EVERYTHING

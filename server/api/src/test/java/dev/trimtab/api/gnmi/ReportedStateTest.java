@@ -191,6 +191,32 @@ class ReportedStateTest {
                 .doesNotContain("/box/state/count=7");
     }
 
+    @Test
+    @DisplayName("CSB-1: a config subscription asks no device for state, and gets none that another stream follows")
+    void configSubscriptionGetsNoState() {
+        report(new Value.Uint(7));
+        SubscribeRequest all =
+                Stream.request(Stream.list(target, SubscriptionList.Mode.STREAM, "/box/state/count", "/box/name"));
+        try (Stream config = Stream.open(
+                client, all.toBuilder().addExtension(Stream.CONFIG_ONLY).build())) {
+            assertThat(config.untilSync()).isEmpty();
+            assertThat(followers).isEmpty();
+
+            try (Stream both = Stream.open(client, all)) {
+                assertThat(both.untilSync()).containsExactly("/box/state/count=7");
+                report(new Value.Uint(8));
+                assertThat(both.change()).containsExactly("/box/state/count=8");
+                client.update(target, "/box/name", "\"a\"");
+
+                assertThat(config.change()).containsExactly("/box/name=a");
+                assertThat(config.next().getExtension(0).hasConfigSubscription())
+                        .isTrue();
+                client.update(target, "/box/name", "\"b\"");
+                assertThat(config.change()).containsExactly("/box/name=b");
+            }
+        }
+    }
+
     private ReportListener follower() {
         return Objects.requireNonNull(followers.get(Path.parse("/box/state/count")));
     }

@@ -10,6 +10,9 @@ import dev.trimtab.proto.gnmi.Subscription;
 import dev.trimtab.proto.gnmi.SubscriptionList;
 import dev.trimtab.proto.gnmi.SubscriptionMode;
 import dev.trimtab.proto.gnmi.TypedValue;
+import dev.trimtab.proto.gnmi.ext.ConfigSubscription;
+import dev.trimtab.proto.gnmi.ext.ConfigSubscriptionStart;
+import dev.trimtab.proto.gnmi.ext.Extension;
 import io.grpc.Status;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
@@ -25,6 +28,12 @@ import org.jspecify.annotations.Nullable;
 
 /** A client's side of one Subscribe, and how tests read it: {@code /a/b=1} is an update, {@code -/a/b} a delete. */
 final class Stream implements ClientResponseObserver<SubscribeRequest, SubscribeResponse>, AutoCloseable {
+    /** Asks for the configuration only. */
+    static final Extension CONFIG_ONLY = Extension.newBuilder()
+            .setConfigSubscription(
+                    ConfigSubscription.newBuilder().setStart(ConfigSubscriptionStart.getDefaultInstance()))
+            .build();
+
     private final BlockingQueue<SubscribeResponse> received = new LinkedBlockingQueue<>();
     private final CompletableFuture<Status> ended = new CompletableFuture<>();
     private @Nullable ClientCallStreamObserver<SubscribeRequest> requests;

@@ -79,6 +79,7 @@ public final class ConfirmedCommits {
     private final Audit audit;
     private final InstantSource clock;
     private final CommitLocks locks;
+    private final RecentCommitIds recentIds = new RecentCommitIds();
     private final List<Consumer<TargetId>> listeners = new CopyOnWriteArrayList<>();
 
     /** The key of a retry is the version of its commit's record. */
@@ -116,6 +117,22 @@ public final class ConfirmedCommits {
 
     CommitLocks locks() {
         return locks;
+    }
+
+    /** Notes that a command has become a transaction, before any reader sees that. */
+    void committed(Command command, long transaction) {
+        Confirmation confirmation = command.confirmation();
+        if (confirmation != null) {
+            recentIds.add(transaction, confirmation.id(), command.targets());
+        }
+    }
+
+    /**
+     * Returns the id of the confirmed commit that a transaction has begun or undone. It is empty for other transactions, for those of an
+     * earlier leader or of long ago, and if the principal may see no target of the commit.
+     */
+    public Optional<String> idOf(Principal principal, long transaction) {
+        return recentIds.find(transaction, target -> locks.maySee(principal, target));
     }
 
     /** The oldest transaction that may have to be undone, for {@code Retention}. */
@@ -563,7 +580,9 @@ public final class ConfirmedCommits {
             Command command = rollback.command(RollbackCommand.automatic(source, by, transaction.index(), comment));
             CommitResult result = transactions.commitUndo(
                     command.withLineages(Map.copyOf(Maps.transformValues(command.lineages(), lineage::apply)))
-                            .with(removal));
+                            .with(removal),
+                    index -> recentIds.add(
+                            index, stored.commit().id(), stored.commit().locked()));
             decided(stored);
             Rollback.noteUndone(transaction.index(), result, store);
             return result;

@@ -61,6 +61,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -284,7 +285,10 @@ public final class TransactionService implements AutoCloseable {
     CommitResult commit(Command command, IdempotencyKey key, AuditEvent.Action action, BooleanSupplier abandoned) {
         List<CommitObserver.Observation> observations =
                 observers.stream().map(CommitObserver::begin).toList();
-        var stopwatch = new Stopwatch(index -> observations.forEach(one -> one.committed(index)));
+        var stopwatch = new Stopwatch(index -> {
+            confirmedCommits.committed(command, index);
+            observations.forEach(one -> one.committed(index));
+        });
         long shown = shown();
         try {
             Command allowed = rights.orProposal(command).allowing(standingConsent(command.principal()));
@@ -372,10 +376,14 @@ public final class TransactionService implements AutoCloseable {
         return result;
     }
 
-    /** Commits the undo of a commit that was not confirmed. It has no bound on its size. */
-    CommitResult commitUndo(Command command) {
+    /**
+     * Commits the undo of a commit that was not confirmed. It has no bound on its size.
+     *
+     * @param onCommit gets the index of the transaction before any reader sees it
+     */
+    CommitResult commitUndo(Command command, LongConsumer onCommit) {
         CommitResult result =
-                carryOut(command, rights.check(command), IdempotencyKey.NONE, () -> false, new Stopwatch());
+                carryOut(command, rights.check(command), IdempotencyKey.NONE, () -> false, new Stopwatch(onCommit));
         audit.done(command, AuditEvent.Action.ROLLBACK, result);
         return withVisibleEffects(command, result);
     }
