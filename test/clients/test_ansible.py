@@ -47,6 +47,9 @@ class AnsibleTest(unittest.TestCase):
     def test_verify(self):
         self.shell(f"ansible-playbook '{HERE}/verify.yml'")
 
+    def test_start_time(self):
+        self.shell(f"ansible-playbook '{HERE}/schedule.yml'")
+
     def test_drift(self):
         self.shell(f"ansible-playbook '{HERE}/drift.yml' --diff")
 

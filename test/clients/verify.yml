@@ -13,3 +13,11 @@
       trimtab.control.config: {operations: [{path: "/interfaces/interface[name=eth1]/mtu", value: 1500}]}
       register: it
       failed_when: it is changed or 'undone (recovered)' not in it.msg or 'jumbo-frames' not in it.msg
+    - name: A task that does not wait for the verdict names the rollout
+      trimtab.control.config:
+        operations: [{path: "/interfaces/interface[name=eth1]/description", value: unwatched}]
+        verify: {settle: 3600}
+        wait_for_verdict: false
+      register: it
+      failed_when: it is failed or it is not changed or 'verification' in it
+    - ansible.builtin.command: trimtab rollouts abort {{ it.rollout }} -m tested

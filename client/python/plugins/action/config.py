@@ -26,7 +26,8 @@ class ActionModule(NormalAction):  # type: ignore[misc]
             result = self._execute_module(module_args=module_args, task_vars=task_vars)
             result.pop("may_need_earlier_tasks", None)
             self._remove_tmp_path(self._connection._shell.tmpdir)
-        if result.get("targets") and not (result.get("failed") or boolean(arguments.get("propose", False))):
+        is_postponed = boolean(arguments.get("propose", False)) or "start_at" in arguments
+        if result.get("targets") and not (result.get("failed") or is_postponed):
             _remember({name: arguments[name] for name in REMEMBERED if name in arguments})
         return result
 

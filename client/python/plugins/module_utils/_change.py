@@ -5,7 +5,7 @@ from __future__ import annotations
 import random
 import time
 
-from . import _drift, _verify
+from . import _drift, _rollout
 from ._earlier import Earlier
 from ._module import Json, Module, TaskError, given, summary
 from ._nodes import RefusedError
@@ -58,13 +58,18 @@ def _body(module: Module) -> Json:
         raise TaskError("undo_if_refused needs a wait, and cannot be used with propose")
     if params["drift"] == "correct" and (params["propose"] or params["no_overwrite"]):
         raise TaskError("drift: correct overwrites the backend, so it cannot be used with propose or no_overwrite")
-    return {"operations": operations_of(params)} | given(params, "comment") | _verify.member(params)
+    return {"operations": operations_of(params)} | given(params, "comment") | _rollout.member(params)
 
 
 def _dry_run(module: Module, body: Json, compare: bool = False) -> Json:
     flags = _flags(module, "propose", "no_overwrite")
+    schedule = _rollout.schedule(module.params)
     try:
-        return dict(module.api.transact(body, dry_run=True, compare=compare or None, **flags).body)
+        if schedule:  # the server refuses to schedule a change that makes no difference
+            plain = module.api.transact(given(body, "operations"), dry_run=True, compare=compare or None).body
+            if not plain["changed"]:
+                return dict(plain)
+        return dict(module.api.transact(body, dry_run=True, compare=compare or None, **flags, **schedule).body)
     except RefusedError as refusal:
         module.result["may_need_earlier_tasks"] = refusal.status in (400, 404, 422) or "violations" in refusal.problem
         raise
@@ -120,8 +125,12 @@ def _preconditions(preview: Json) -> Json:
 
 def _commit(module: Module, body: Json, preview: Json, findings: list[Json]) -> bool:
     """Returns whether the configuration has changed."""
+    schedule = _rollout.schedule(module.params)
+    if schedule and not preview["changed"]:
+        return False
     wait = 0 if module.params["propose"] else module.params["wait"]
     flags = _flags(module, "propose", "undo_if_refused", "no_overwrite") | {"allow_effects": module.consent()}
+    flags |= schedule
     try:
         answer = module.write(lambda: module.api.transact(body | _preconditions(preview), wait, **flags)).body
     except RefusedError as refusal:
@@ -132,7 +141,7 @@ def _commit(module: Module, body: Json, preview: Json, findings: list[Json]) -> 
             module.warn("an earlier transaction was refused, which this task does not undo; use trimtab undo")
         raise
     if "rollout" in answer:
-        _verify.follow(module, answer["rollout"])
+        _rollout.follow(module, answer["rollout"])
         return True
     module.result["changed"] |= answer["changed"]
     answer = module.secrets.mask(answer)

@@ -107,7 +107,7 @@ options:
   verify:
     description:
       - Undoes the change, and fails, unless all that worked before still works. V({}) takes the defaults.
-      - The task waits until that is decided. It cannot be used with O(propose) or O(undo_if_refused).
+      - It cannot be used with O(propose) or O(undo_if_refused). See also O(wait_for_verdict).
     type: dict
     suboptions:
       settle:
@@ -123,6 +123,21 @@ options:
       max_loss:
         description: The percentage of a site's phones that may leave. The server's default is 10.
         type: int
+  start_at:
+    description:
+      - Validates the change now, and makes it at this time, such as V(2027-01-10T02:00:00+01:00).
+      - While the change waits, the server refuses a second run of the task. After the change, a run changes nothing.
+      - It cannot be used with O(propose), O(undo_if_refused) or O(drift=correct).
+    type: str
+  start_within:
+    description: How many seconds after O(start_at) the change may still start. The server's default is 3600.
+    type: int
+  wait_for_verdict:
+    description:
+      - Whether a task with O(verify) or O(start_at) waits for the end of its rollout, and fails unless the change stays.
+      - By default, the task waits unless it has O(start_at).
+      - The task also fails if the rollout waits for an approval, is paused, or cannot start. The rollout remains then.
+    type: bool
   earlier_tasks:
     description: Not for playbooks. With C(--check), the collection passes the arguments of earlier tasks here.
     type: list
@@ -181,9 +196,13 @@ effects:
   description: What the change does that an undo cannot repair.
   returned: when the operations are valid
   type: list
+rollout:
+  description: The id of the rollout that makes the change, for C(trimtab rollouts show).
+  returned: when a change with O(verify) or O(start_at) is accepted
+  type: str
 verification:
   description: Its C(outcome), and the C(totals) and C(differences) before the change, after it, and after the undo.
-  returned: when a change with O(verify) has been committed
+  returned: when the task has waited for a change with O(verify)
   type: dict
 violations:
   description: Each rule that the change would break, with its path.
@@ -234,6 +253,9 @@ def main() -> None:
         "drift": {"choices": ["report", "correct", "ignore"], "default": "report"},
         "earlier_tasks": {"type": "list", "elements": "dict", "default": []},
         "verify": {"type": "dict", "options": verify},
+        "start_at": {"type": "str"},
+        "start_within": {"type": "int"},
+        "wait_for_verdict": {"type": "bool"},
         "comment": {"type": "str"},
         "wait": {"type": "int", "default": 60},
         "undo_if_refused": {"type": "bool", "default": False},
@@ -242,7 +264,9 @@ def main() -> None:
         "propose": {"type": "bool", "default": False},
         **where,
     }
-    Module(options, mutually_exclusive=either, supports_check_mode=True).run(change)
+    Module(options, mutually_exclusive=either, required_by={"start_within": "start_at"}, supports_check_mode=True).run(
+        change
+    )
 
 
 if __name__ == "__main__":
