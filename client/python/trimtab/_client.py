@@ -15,8 +15,10 @@ from urllib.parse import quote
 
 from trimtab._nodes import NoAnswerError, Nodes, RefusedError, Request
 from trimtab._values import Change, Outcome, Snapshot, Status
+from trimtab._verdict import Verdict, VerdictStatus
 
 POLL_SECONDS = 0.1
+ROLLOUT_POLL_SECONDS = 0.5
 RECONNECT_SECONDS = 1
 WAIT_SECONDS_MAX = 300
 OUTCOMES = {
@@ -72,15 +74,20 @@ class Trimtab:
         return list(self._nodes.send(Request("GET", _url(target) + "/dials", {"path": path}), _json)["dials"])
 
     def commit(self, change: Change, wait: float = 0) -> Outcome:
-        """Makes a change. Returns when it is durable or, for up to `wait` seconds, when the backends have answered."""
+        """Makes a change. Returns when it is durable or, for up to `wait` seconds, when the backends have answered.
+
+        A change with `undo_if_refused` and without `wait` gets the server's default wait.
+        """
         seconds = min(math.ceil(wait), WAIT_SECONDS_MAX)
         headers = {"Idempotency-Key": str(uuid.uuid4())} | ({"Prefer": f"wait={seconds}"} if seconds > 0 else {})
-        query = {"allow-effects": ",".join(change.allowed_effects)} if change.allowed_effects else {}
-        return self._send(change, Request("POST", "/api/v1/transactions", query, headers, change.body(), 60 + seconds))
+        query = change.query()
+        timeout = 60 + (seconds or (WAIT_SECONDS_MAX if "undo-if-refused" in query else 0))
+        return self._send(change, Request("POST", "/api/v1/transactions", query, headers, change.body(), timeout))
 
     def dry_run(self, change: Change) -> Outcome:
         """What the model and the guard rails say to a change. Nothing is changed."""
-        return self._send(change, Request("POST", "/api/v1/transactions", {"dry-run": "true"}, {}, change.body()))
+        query = change.query() | {"dry-run": "true"}
+        return self._send(change, Request("POST", "/api/v1/transactions", query, {}, change.body()))
 
     def _send(self, change: Change, request: Request) -> Outcome:
         try:
@@ -101,6 +108,21 @@ class Trimtab:
             if outcome.status is not Status.COMMITTED or not waits or time.monotonic() >= deadline:
                 return outcome
             time.sleep(POLL_SECONDS)
+
+    def wait_for_verdict(self, rollout: str | None, timeout: float = 600) -> Verdict:
+        """Waits until the rollout of a change has ended or failed, or the time is over. It goes on without the client.
+
+        `rollout` is that of an outcome. If the change has started none, this raises ValueError.
+        """
+        if not rollout:
+            raise ValueError("the change has started no rollout; look at the status of its outcome")
+        deadline = time.monotonic() + timeout
+        request = Request("GET", "/api/v1/rollouts/" + quote(rollout, safe=""))
+        while True:
+            verdict = Verdict.of(self._nodes.send(request, _json))
+            if verdict.status is not VerdictStatus.PENDING or time.monotonic() >= deadline:
+                return verdict
+            time.sleep(ROLLOUT_POLL_SECONDS)
 
     def watch(self, position: str = "") -> Iterator[Event]:
         """The present state, every transaction after `position`, and then every event.

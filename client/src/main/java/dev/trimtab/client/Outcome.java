@@ -23,17 +23,22 @@ public record Outcome(Status status, long transaction, JsonNode document) {
         APPLIED,
         /** Committed, but a backend was given a later change in its place. */
         SUPERSEDED,
-        /** Committed, but a backend refused it. */
+        /** Committed, but a backend refused it. {@link Outcome#undoneBy} says whether it is undone. */
         REFUSED,
         /** The target has changed since it was read. Read again. */
         CONFLICT,
         /** A guard rail, a pending commit, an approval rule, Git or an effect that the change does not allow is in the way. The loop can go on. */
         BLOCKED,
         /** The loop may only propose. The change waits for a reviewer. */
-        PROPOSED
+        PROPOSED,
+        /** A rollout verifies the change, or makes it at its start time. {@link Trimtab#awaitVerdict} waits for its end. */
+        STARTED
     }
 
     static Outcome of(JsonNode answer) {
+        if (answer.has("rollout")) {
+            return new Outcome(Status.STARTED, 0, answer);
+        }
         long transaction = answer.path("transaction").asLong();
         if (transaction == 0) {
             return new Outcome(answer.path("changed").asBoolean() ? Status.VALID : Status.UNCHANGED, 0, answer);
@@ -83,9 +88,20 @@ public record Outcome(Status status, long transaction, JsonNode document) {
         return document.path("rule").asText();
     }
 
+    /** The id of the rollout of a change that is {@link Status#STARTED}; empty for other changes. */
+    public String rollout() {
+        return document.path("rollout").asText();
+    }
+
+    /** The transaction that has undone a refused change; 0 if none has. */
+    public long undoneBy() {
+        return document.path("undone-by").asLong();
+    }
+
     @Override
     public String toString() {
-        String detail = document.path("detail").asText(transaction == 0 ? "" : "transaction " + transaction);
+        String made = transaction == 0 ? "" : "transaction " + transaction;
+        String detail = document.path("detail").asText(status == Status.STARTED ? "rollout " + rollout() : made);
         return status.name().toLowerCase(Locale.ROOT) + (detail.isEmpty() ? "" : ": " + detail);
     }
 }

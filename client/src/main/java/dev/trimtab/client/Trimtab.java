@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 public final class Trimtab implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final Duration POLL = Duration.ofMillis(100);
+    private static final Duration ROLLOUT_POLL = Duration.ofMillis(500);
     private static final long WAIT_SECONDS_MAX = 300;
 
     private final ApiClient api;
@@ -83,9 +84,11 @@ public final class Trimtab implements AutoCloseable {
                 .path("dials");
     }
 
-    /** Makes a change, and returns when it is durable. */
+    /** Makes a change, and returns when it is durable. With {@link Change#undoIfRefused}, the server's default wait applies. */
     public Outcome commit(Change change) {
-        return send(change, change.request());
+        return send(
+                change,
+                change.request().longerBy(Duration.ofSeconds(change.waitsForBackends() ? WAIT_SECONDS_MAX : 0)));
     }
 
     /** Makes a change, and returns when the backends have answered or the time is over. */
@@ -118,6 +121,26 @@ public final class Trimtab implements AutoCloseable {
                 return outcome;
             }
             Thread.sleep(POLL);
+        }
+    }
+
+    /**
+     * Waits until the rollout of a change has ended or failed, or the time is over. The rollout goes on without the client.
+     *
+     * @param rollout from {@link Outcome#rollout}. It is empty if the change has started none, and that is a {@link WrongInputException}
+     */
+    public Verdict awaitVerdict(String rollout, Duration wait) throws InterruptedException {
+        if (rollout.isEmpty()) {
+            throw new WrongInputException("the change has started no rollout; look at the status of its outcome");
+        }
+        long deadline = System.nanoTime() + wait.toNanos();
+        ApiRequest request = ApiRequest.get("/api/v1/rollouts/" + ApiRequest.encode(rollout));
+        while (true) {
+            Verdict verdict = Verdict.of(api.send(request).body());
+            if (verdict.status() != Verdict.Status.PENDING || System.nanoTime() - deadline >= 0) {
+                return verdict;
+            }
+            Thread.sleep(ROLLOUT_POLL);
         }
     }
 
