@@ -134,7 +134,7 @@ options:
     type: int
   wait_for_verdict:
     description:
-      - Whether a task with O(verify) or O(start_at) waits for the end of its rollout, and fails unless the change stays.
+      - Whether a task with O(verify) or O(start_at) waits for its rollout to end, and fails unless the change stays.
       - By default, the task waits unless it has O(start_at).
       - The task also fails if the rollout waits for an approval, is paused, or cannot start. The rollout remains then.
     type: bool
