@@ -81,7 +81,7 @@ record BundleVersion(Rollout rollout, Deployment deployment) implements Subject 
 
     @Override
     public String title() {
-        return rollout.deployment() + " " + rollout.version();
+        return rollout.goal().deployment() + " " + rollout.goal().version();
     }
 
     @Override
@@ -97,13 +97,15 @@ record BundleVersion(Rollout rollout, Deployment deployment) implements Subject 
     @Override
     public Collection<Member> members() {
         return deployment.clusters().stream()
-                .map(cluster -> cluster.asMemberOf(rollout.version()))
+                .map(cluster -> cluster.asMemberOf(rollout.goal().version()))
                 .toList();
     }
 
     @Override
     public Optional<Member> member(String name) {
-        return deployment.cluster(name).map(cluster -> cluster.asMemberOf(rollout.version()));
+        return deployment
+                .cluster(name)
+                .map(cluster -> cluster.asMemberOf(rollout.goal().version()));
     }
 
     @Override
@@ -113,7 +115,7 @@ record BundleVersion(Rollout rollout, Deployment deployment) implements Subject 
 
     @Override
     public Collection<String> ownTargets() {
-        return List.of(rollout.target());
+        return List.of(rollout.goal().target());
     }
 
     @Override
@@ -123,12 +125,12 @@ record BundleVersion(Rollout rollout, Deployment deployment) implements Subject 
 
     @Override
     public boolean isSuperseded() {
-        return !deployment.version().equals(rollout.version());
+        return !deployment.version().equals(rollout.goal().version());
     }
 
     @Override
     public Result start(List<Member> members, String comment, ObjectNode answer) {
-        Map<String, String> previous = new TreeMap<>(rollout.previous());
+        Map<String, String> previous = new TreeMap<>(rollout.members().previous());
         VersionChange change = deployment.change();
         for (Member member : members) {
             Cluster cluster = cluster(member);
@@ -136,7 +138,7 @@ record BundleVersion(Rollout rollout, Deployment deployment) implements Subject 
                 previous.put(cluster.name(), cluster.wanted());
             }
             if (!member.hasChange()) {
-                change.pin(cluster, rollout.version(), rollout.downgrade());
+                change.pin(cluster, rollout.goal().version(), rollout.goal().downgrade());
             }
         }
         return change.commit(comment, answer.set("previous", Rollout.JSON.valueToTree(previous)), false);
@@ -157,12 +159,12 @@ record BundleVersion(Rollout rollout, Deployment deployment) implements Subject 
     public Result finish(String comment, ObjectNode answer) {
         Set<String> left = left().keySet();
         VersionChange change = deployment.change();
-        change.setDeployment(rollout.version(), rollout.downgrade() && !left.isEmpty());
-        if (rollout.downgrade() && left.isEmpty()) {
+        change.setDeployment(rollout.goal().version(), rollout.goal().downgrade() && !left.isEmpty());
+        if (rollout.goal().downgrade() && left.isEmpty()) {
             change.endDowngrade();
         }
         for (Cluster cluster : deployment.clusters()) {
-            if (cluster.wanted().equals(rollout.version())) {
+            if (cluster.wanted().equals(rollout.goal().version())) {
                 change.unpin(cluster);
             } else if (left.contains(cluster.name())) {
                 change.pin(cluster, cluster.wanted(), false);
@@ -183,9 +185,9 @@ record BundleVersion(Rollout rollout, Deployment deployment) implements Subject 
     public Result goBack(long transaction, String comment, ObjectNode answer) {
         VersionChange change = deployment.change();
         for (Cluster cluster : deployment.clusters(rollout.updated()).toList()) {
-            String previous = rollout.previous().get(cluster.name());
-            if (cluster.own().path("version").asText().equals(rollout.version())
-                    && !rollout.version().equals(previous)) {
+            String previous = rollout.members().previous().get(cluster.name());
+            if (cluster.own().path("version").asText().equals(rollout.goal().version())
+                    && !rollout.goal().version().equals(previous)) {
                 change.unpin(cluster);
                 if (previous != null) {
                     change.pin(cluster, previous, false);

@@ -64,7 +64,7 @@ record CatchUpCheck(Invocation call, Rollout rollout, Subject subject, Verifier 
         ObjectNode answer = check.answer().put(STAGE, UNDOING);
         answer.remove("problem");
         answer.set("stage", Rollout.JSON.valueToTree(Rollout.Stage.CATCHING_UP));
-        return subject.goBack(rollout.transaction(), "Going back from " + subject.title(), answer);
+        return subject.goBack(rollout.commits().transaction(), "Going back from " + subject.title(), answer);
     }
 
     /** Waits until the member shows the undo, and all works again. Returns empty when that is decided, and notes it in the answer. */
@@ -76,14 +76,14 @@ record CatchUpCheck(Invocation call, Rollout rollout, Subject subject, Verifier 
                 return Optional.of(
                         new Wait(memo, member.name() + " to be ready without the change", subject.pollInterval()));
             }
-            verifier.noteUnconfirmedUndo(rollout.undone().getLast(), List.of(member.name()));
+            verifier.noteUnconfirmedUndo(rollout.commits().undone().getLast(), List.of(member.name()));
             answer.put(
                     "problem", "the rollout could not be rolled back: " + member.name() + " may still have the change");
             return Optional.empty();
         }
         RolloutSteps.addNote(
                 answer, "only " + member.name() + " was rolled back, and the other targets keep the change");
-        long transaction = rollout.undone().getLast();
+        long transaction = rollout.commits().undone().getLast();
         Optional<Wait> wait = verifier.awaitRecovery(transaction, call, 0);
         if (verifier.hasNotRecovered(transaction)) {
             answer.put(Verifications.NOT_RECOVERED, transaction);

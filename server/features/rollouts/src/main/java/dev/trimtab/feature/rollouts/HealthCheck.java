@@ -48,13 +48,13 @@ final class HealthCheck {
     HealthCheck(Rollout rollout, Subject subject, JsonNode memo, Set<String> fresh, Instant now) {
         policy = subject.policy();
         noun = subject.noun();
-        failed = new TreeMap<>(rollout.failed());
+        failed = new TreeMap<>(rollout.members().failed());
         failed.putAll(failed(memo));
         unsettledSince = memo.has("unsettledSince")
                 ? Instant.parse(memo.path("unsettledSince").asText())
                 : now;
         waited = Duration.between(unsettledSince, now);
-        Set<String> absentBefore = Set.copyOf(rollout.absent());
+        Set<String> absentBefore = Set.copyOf(rollout.members().absent());
         subject.members(rollout.updated())
                 .filter(member -> member.hasChange() && !member.isReady() && !failed.containsKey(member.name()))
                 .forEach(member -> judge(

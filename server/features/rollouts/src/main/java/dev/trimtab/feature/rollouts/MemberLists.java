@@ -33,8 +33,12 @@ final class MemberLists {
 
     /** Shortens the lists in an answer or a memo of a rollout. */
     void shorten(ObjectNode node, Rollout rollout, boolean isDryRun) {
-        boolean keepsNames = rollout.kind() == null
-                && Rollout.JSON.valueToTree(rollout.waves()).toString().length() <= CLUSTER_CHARS_MAX;
+        boolean keepsNames = rollout.goal().kind() == null
+                && Rollout.JSON
+                                .valueToTree(rollout.position().waves())
+                                .toString()
+                                .length()
+                        <= CLUSTER_CHARS_MAX;
         for (String name : (keepsNames ? List.of("unready") : LISTS)
                 .stream().filter(node::has).toList()) {
             JsonNode list = node.path(name);

@@ -65,7 +65,7 @@ abstract class OnTargets implements Subject {
 
     private Map<String, Member> read() {
         Set<String> updated = Set.copyOf(poll.rollout().updated());
-        long lastForward = poll.rollout().lastForward();
+        long lastForward = poll.rollout().commits().lastForward();
         Instant now = poll.kernel().clock().instant();
         Map<String, Member> all = new LinkedHashMap<>();
         Set<String> deselected = poll.order().deselected(poll.kernel().targets());
@@ -78,7 +78,7 @@ abstract class OnTargets implements Subject {
                                 ? !poll.evidence().wasTakenBack(target)
                                 : latest > 0
                                         && latest <= lastForward
-                                        && !poll.rollout().undone().contains(latest));
+                                        && !poll.rollout().commits().undone().contains(latest));
                 Evidence.Report report = poll.evidence().of(target);
                 if (hasChange && poll.evidence().wasCancelled(target)) {
                     report = new Evidence.Report(
@@ -121,7 +121,7 @@ abstract class OnTargets implements Subject {
     }
 
     private boolean keepsNewer(String member) {
-        return poll.order().undo() != null && poll.rollout().skipped().containsKey(member);
+        return poll.order().undo() != null && poll.rollout().members().skipped().containsKey(member);
     }
 
     private boolean hasDrifted(String member, TargetId target) {
@@ -205,14 +205,14 @@ abstract class OnTargets implements Subject {
     @Override
     public Optional<Instant> confirmBy() {
         return commits()
-                .deadline(commitId(poll.instance()), poll.rollout().transaction())
+                .deadline(commitId(poll.instance()), poll.rollout().commits().transaction())
                 .map(deadline -> deadline.minus(
                         policy().confirmWithin().orElse(Confirmation.WITHIN_MAX).dividedBy(2)));
     }
 
     @Override
     public List<Member> confirm() {
-        long wave = poll.rollout().transaction();
+        long wave = poll.rollout().commits().transaction();
         List<Member> sent = members().stream()
                 .filter(member -> member.hasChange() && poll.evidence().latest(target(member)) == wave)
                 .toList();
@@ -302,7 +302,7 @@ abstract class OnTargets implements Subject {
     /** Members that have refused the change, or were absent before it, are judged by the budgets alone. */
     @Override
     public Collection<String> ownTargets() {
-        Set<String> absentBefore = Set.copyOf(poll.rollout().absent());
+        Set<String> absentBefore = Set.copyOf(poll.rollout().members().absent());
         return members().stream()
                 .filter(member -> member.hasChange()
                         && (member.isReady()
@@ -315,7 +315,7 @@ abstract class OnTargets implements Subject {
 
     @Override
     public Map<String, Rollout.Skip> left() {
-        return Maps.filterKeys(poll.rollout().skipped(), members.get()::containsKey);
+        return Maps.filterKeys(poll.rollout().members().skipped(), members.get()::containsKey);
     }
 
     @Override
@@ -338,14 +338,16 @@ abstract class OnTargets implements Subject {
             return Subject.super.undo(wave, comment, answer);
         }
         long transaction = undo.transactions().get(wave - 1);
-        Map<String, Rollout.Skip> kept = new TreeMap<>(poll.rollout().skipped());
+        Map<String, Rollout.Skip> kept = new TreeMap<>(poll.rollout().members().skipped());
         poll.kernel()
                 .transactions()
                 .rollbacks()
                 .changedSince(transaction)
                 .forEach(target -> kept.put(target.value(), Rollout.Skip.HELD));
         noteUndone(transaction, answer).set("skipped", Rollout.JSON.valueToTree(kept));
-        answer.set("transactions", Rollout.JSON.valueToTree(poll.rollout().made()));
+        answer.set(
+                "transactions",
+                Rollout.JSON.valueToTree(poll.rollout().commits().made()));
         return new StepFunction.Commit(
                 new Effect.Change(
                         List.of(), JsonNodeFactory.instance.objectNode(), comment, transaction, undo.keepsNewer()),
@@ -359,11 +361,13 @@ abstract class OnTargets implements Subject {
         Rollout rollout = poll.rollout();
         answer.put(
                 "lastForward",
-                rollout.lastForward() > 0 || rollout.made().isEmpty() || rollout.isFinished()
-                        ? rollout.lastForward()
-                        : rollout.made().getLast());
+                rollout.commits().lastForward() > 0
+                                || rollout.commits().made().isEmpty()
+                                || rollout.position().isFinished()
+                        ? rollout.commits().lastForward()
+                        : rollout.commits().made().getLast());
         answer.withArray("undone")
-                .addAll(Rollout.JSON.<ArrayNode>valueToTree(rollout.undone()))
+                .addAll(Rollout.JSON.<ArrayNode>valueToTree(rollout.commits().undone()))
                 .add(transaction);
         return answer;
     }
@@ -374,7 +378,9 @@ abstract class OnTargets implements Subject {
 
     private Result commit(List<Effect.Write> writes, long undone, String comment, ObjectNode answer) {
         Order.Author author = poll.order().author();
-        answer.set("transactions", Rollout.JSON.valueToTree(poll.rollout().made()));
+        answer.set(
+                "transactions",
+                Rollout.JSON.valueToTree(poll.rollout().commits().made()));
         return writes.isEmpty() && undone == 0
                 ? new StepFunction.Done(answer, "no target has to change")
                 : new StepFunction.Commit(

@@ -55,7 +55,7 @@ record PlanSteps(Ownership ownership, Subjects subjects, Orders orders) {
     }
 
     private ObjectNode context(Invocation call, Rollout plan) {
-        ObjectNode context = Rollout.JSON.valueToTree(plan);
+        ObjectNode context = plan.context();
         subjects.lists.shorten(context, plan, call.isDryRun());
         return context;
     }

@@ -123,7 +123,7 @@ public final class Progress {
     }
 
     private boolean isBeforeScheduledStart() {
-        return hasSchedule(instance) && (rollout == null || rollout.wave() == 0);
+        return hasSchedule(instance) && (rollout == null || rollout.position().wave() == 0);
     }
 
     /** Why a scheduled rollout does not start. */
@@ -202,7 +202,7 @@ public final class Progress {
     }
 
     boolean isFinished() {
-        return rollout != null && rollout.isFinished();
+        return rollout != null && rollout.position().isFinished();
     }
 
     public Status status() {
@@ -229,7 +229,9 @@ public final class Progress {
                 if (isBeforeScheduledStart() && isCancelled()) {
                     yield Status.ABORTED;
                 }
-                yield rollout == null || rollout.wave() == 0 || hasGoneBack() ? Status.ROLLED_BACK : Status.ABORTED;
+                yield rollout == null || rollout.position().wave() == 0 || hasGoneBack()
+                        ? Status.ROLLED_BACK
+                        : Status.ABORTED;
             }
             case CANCELLED -> isFinished() ? Status.COMPLETED : Status.ABORTED;
         };
@@ -242,9 +244,9 @@ public final class Progress {
                 .map(Problem::toString)
                 .or(() -> rollout().map(Rollout::problem))
                 .or(() -> rollout()
-                        .filter(one -> !isOfBundle() && !one.failed().isEmpty())
+                        .filter(one -> !isOfBundle() && !one.members().failed().isEmpty())
                         .map(one -> "failed within the budget: "
-                                + HealthCheck.names(one.failed().keySet())));
+                                + HealthCheck.names(one.members().failed().keySet())));
         return Stream.concat(problem.stream(), rollout().filter(_ -> !isOfBundle()).map(Rollout::note).stream())
                 .reduce((first, second) -> first + "; " + second);
     }
@@ -283,10 +285,10 @@ public final class Progress {
         if (rollout == null) {
             return List.of();
         }
-        Map<String, String> failed = new HashMap<>(rollout.failed());
+        Map<String, String> failed = new HashMap<>(rollout.members().failed());
         failed.putAll(HealthCheck.failed(memo));
         List<Wave> waves = new ArrayList<>();
-        for (Rollout.Wave wave : rollout.waves()) {
+        for (Rollout.Wave wave : rollout.position().waves()) {
             WaveStatus status = status(rollout, waves.size() + 1);
             List<Row> members = new ArrayList<>();
             for (String name : wave.clusters().stream().filter(isShown).toList()) {
@@ -315,13 +317,13 @@ public final class Progress {
 
     private WaveStatus status(Rollout rollout, int wave) {
         State state = instance.state();
-        if (wave > rollout.wave()) {
+        if (wave > rollout.position().wave()) {
             return WaveStatus.PENDING;
         }
-        if (rollout.isFinished()) {
+        if (rollout.position().isFinished()) {
             return WaveStatus.DONE;
         }
-        if (wave < rollout.wave()) {
+        if (wave < rollout.position().wave()) {
             if (!state.undoing()) {
                 return WaveStatus.DONE;
             }
@@ -332,7 +334,7 @@ public final class Progress {
         if (state.undoing() || state.status() != State.Status.RUNNING) {
             return WaveStatus.STOPPED;
         }
-        if (rollout.stage() == Rollout.Stage.DEPLOYING) {
+        if (rollout.position().stage() == Rollout.Stage.DEPLOYING) {
             return memo.has("soakEnds") ? WaveStatus.SOAKING : WaveStatus.DEPLOYING;
         }
         State.Pending pending = state.pending();
@@ -344,7 +346,7 @@ public final class Progress {
     }
 
     private Standing standing(Rollout rollout, WaveStatus wave, String name, @Nullable Member live) {
-        Rollout.Skip skipped = rollout.skipped().get(name);
+        Rollout.Skip skipped = rollout.members().skipped().get(name);
         if (wave == WaveStatus.PENDING) {
             return live == null
                     ? Standing.PENDING
@@ -355,7 +357,7 @@ public final class Progress {
                 case UNKNOWN ->
                     live.isOffline()
                                     && instance.ended() == null
-                                    && !rollout.absent().contains(name)
+                                    && !rollout.members().absent().contains(name)
                             ? Standing.UNHEALTHY
                             : Standing.ABSENT;
                 case READY, PROGRESSING -> live.isReady() ? Standing.READY : Standing.UPDATING;

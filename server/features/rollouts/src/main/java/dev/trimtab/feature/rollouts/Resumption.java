@@ -55,25 +55,30 @@ public record Resumption(
                 ? "it had a start time on another server; resuming it starts it at once"
                 : pause == null ? null : pause.reason();
         return progress.rollout()
-                .filter(rollout -> isOpen && !rollout.isFinished() && rollout.kind() == null)
+                .filter(rollout -> isOpen
+                        && !rollout.position().isFinished()
+                        && rollout.goal().kind() == null)
                 .map(rollout -> {
+                    Goal goal = rollout.goal();
+                    Position position = rollout.position();
                     int healthy = Math.max(
-                            rollout.resumed(),
-                            rollout.stage() == Rollout.Stage.GATE ? rollout.wave() : rollout.wave() - 1);
-                    SortedMap<String, Rollout.Skip> skipped = new TreeMap<>(rollout.skipped());
-                    if (healthy < rollout.wave()) { // they have joined a wave that is not healthy yet
-                        rollout.joined().forEach(name -> skipped.put(name, Rollout.Skip.ABSENT));
+                            position.resumed(),
+                            position.stage() == Rollout.Stage.GATE ? position.wave() : position.wave() - 1);
+                    SortedMap<String, Rollout.Skip> skipped =
+                            new TreeMap<>(rollout.members().skipped());
+                    if (healthy < position.wave()) { // they have joined a wave that is not healthy yet
+                        rollout.members().joined().forEach(name -> skipped.put(name, Rollout.Skip.ABSENT));
                     }
-                    skipped.keySet().retainAll(Set.copyOf(rollout.clusters(healthy)));
+                    skipped.keySet().retainAll(Set.copyOf(position.clusters(healthy)));
                     return new Resumption(
-                            rollout.target(),
-                            rollout.deployment(),
-                            rollout.version(),
-                            rollout.downgrade(),
+                            goal.target(),
+                            goal.deployment(),
+                            goal.version(),
+                            goal.downgrade(),
                             healthy,
-                            rollout.waves(),
+                            position.waves(),
                             skipped,
-                            new TreeMap<>(rollout.previous()),
+                            new TreeMap<>(rollout.members().previous()),
                             paused);
                 });
     }
@@ -127,7 +132,8 @@ public record Resumption(
 
     /** The plan of the rollout that goes on. The clusters of the healthy waves must have the version: nothing else is skipped. */
     Rollout continuing(Rollout plan, Deployment present) {
-        if (!present.clusters(updated()).allMatch(cluster -> cluster.wanted().equals(plan.version()))) {
+        if (!present.clusters(updated())
+                .allMatch(cluster -> cluster.wanted().equals(plan.goal().version()))) {
             throw new Failure.FailedPrecondition("the clusters of the healthy waves do not have the version")
                     .asException();
         }

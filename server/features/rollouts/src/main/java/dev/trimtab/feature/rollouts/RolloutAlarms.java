@@ -189,8 +189,9 @@ record RolloutAlarms(Workflows workflows, Targets targets, Verifications verific
     private boolean hasLostItsTarget(Progress progress) {
         return progress.isOfBundle()
                 && progress.rollout()
-                        .filter(rollout ->
-                                targets.settings(new TargetId(rollout.target())).isEmpty())
+                        .filter(rollout -> targets.settings(
+                                        new TargetId(rollout.goal().target()))
+                                .isEmpty())
                         .isPresent();
     }
 
@@ -222,8 +223,9 @@ record RolloutAlarms(Workflows workflows, Targets targets, Verifications verific
                 .filter(_ -> progress.isOfBundle())
                 .map(rollout -> new Finding(
                                 type.at(Resource.of(
-                                        new TargetId(rollout.target()),
-                                        Path.of(Deployment.named("deployment", rollout.deployment())))),
+                                        new TargetId(rollout.goal().target()),
+                                        Path.of(Deployment.named(
+                                                "deployment", rollout.goal().deployment())))),
                                 severity,
                                 text)
                         .mendedAt(page(progress)))

@@ -359,7 +359,8 @@ record RolloutResource(
 
     private RolloutDto whole(Call<?> call, Progress progress) {
         List<Progress> undone = undos.byRollout().get(progress.instance().id());
-        Optional<Rollout> ofTargets = rollouts.whole(progress).rollout().filter(one -> one.kind() != null);
+        Optional<Rollout> ofTargets =
+                rollouts.whole(progress).rollout().filter(one -> one.goal().kind() != null);
         return summary(progress, undone)
                 .withTransactions(nullIfEmpty(ofTargets.map(Rollout::own).orElse(List.of())))
                 .withVerification(ofTargets
@@ -381,8 +382,10 @@ record RolloutResource(
                         word(progress.status()),
                         instance.by(),
                         instance.started(),
-                        progress.rollout().map(Rollout::wave).orElse(0),
-                        progress.rollout().map(one -> one.waves().size()).orElse(0))
+                        progress.rollout().map(one -> one.position().wave()).orElse(0),
+                        progress.rollout()
+                                .map(one -> one.position().waves().size())
+                                .orElse(0))
                 .withEnded(instance.ended())
                 .withSchedule(times.of(progress).orElse(null))
                 .withUndoes(nullIfEmpty(progress.undoes()))
@@ -394,8 +397,8 @@ record RolloutResource(
                         progress.isOfBundle()
                                 ? "bundle"
                                 : instance.key().isEmpty() || !progress.undoes().isEmpty() ? "change" : "template")
-                .withFromVersion(
-                        nullIfEmpty(progress.rollout().map(Rollout::from).orElse("")))
+                .withFromVersion(nullIfEmpty(
+                        progress.rollout().map(one -> one.goal().from()).orElse("")))
                 .withMessage(progress.message().orElse(null))
                 .withWaiting(WorkflowJson.waiting(instance))
                 .withPause(pause == null ? null : new RolloutPauseDto(pause.by(), pause.reason(), pause.since()));

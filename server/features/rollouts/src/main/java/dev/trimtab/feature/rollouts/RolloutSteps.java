@@ -98,8 +98,8 @@ public final class RolloutSteps {
     private Result healthyWave(int wave) {
         ObjectNode answer = answer(
                 JsonNodeFactory.instance.objectNode(),
-                wave < rollout.resumed() ? Rollout.Stage.GATE : Rollout.Stage.DEPLOYING,
-                rollout.skipped());
+                wave < rollout.position().resumed() ? Rollout.Stage.GATE : Rollout.Stage.DEPLOYING,
+                rollout.members().skipped());
         return new Done(
                 answer.set("joined", Rollout.JSON.valueToTree(rollout.updated())),
                 "the wave was healthy before the recovery");
@@ -108,7 +108,7 @@ public final class RolloutSteps {
     /** Gives the change to the wave's members, and to those skipped earlier that can take it by now. */
     private Result startWave(Schedules schedules) {
         int wave = call.arguments().path("wave").asInt();
-        if (wave >= 1 && wave <= rollout.resumed()) {
+        if (wave >= 1 && wave <= rollout.position().resumed()) {
             return healthyWave(wave);
         }
         HealthCheck check = check(Set.of());
@@ -124,7 +124,7 @@ public final class RolloutSteps {
 
     /** @param since when the wave became due */
     private Result start(int wave, Instant since, ObjectNode answer) {
-        Set<String> due = new LinkedHashSet<>(rollout.clusters(wave));
+        Set<String> due = new LinkedHashSet<>(rollout.position().clusters(wave));
         rollout.updated().forEach(due::remove);
         compare(subject.isOneWave() ? Set.of() : due);
         Map<String, Rollout.Skip> skipped = new TreeMap<>();
@@ -149,13 +149,15 @@ public final class RolloutSteps {
         answer(answer, Rollout.Stage.DEPLOYING, skipped).put("wave", wave);
         answer.set(
                 "joined",
-                Rollout.JSON.valueToTree(
-                        names.stream().filter(rollout.skipped()::containsKey).toList()));
+                Rollout.JSON.valueToTree(names.stream()
+                        .filter(rollout.members().skipped()::containsKey)
+                        .toList()));
         return subject.start(
                 started,
                 (subject.isOneWave()
                                 ? ""
-                                : "Wave " + wave + " of " + rollout.waves().size() + ": ")
+                                : "Wave " + wave + " of "
+                                        + rollout.position().waves().size() + ": ")
                         + subject.title()
                         + on(names),
                 noteHealth(answer, started));
@@ -179,13 +181,14 @@ public final class RolloutSteps {
     private ObjectNode noteHealth(ObjectNode answer, List<Member> started) {
         answer.set(
                 "absent",
-                Rollout.JSON.valueToTree(names(Stream.concat(subject.members(rollout.absent()), started.stream())
-                        .filter(Member::isAbsent))));
+                Rollout.JSON.valueToTree(
+                        names(Stream.concat(subject.members(rollout.members().absent()), started.stream())
+                                .filter(Member::isAbsent))));
         List<String> unready = names(started.stream().filter(member -> !member.isReady()));
         if (!unready.isEmpty()) {
             answer.set(
                     "unready",
-                    Rollout.JSON.valueToTree(Stream.concat(rollout.unready().stream(), unready.stream())
+                    Rollout.JSON.valueToTree(Stream.concat(rollout.members().unready().stream(), unready.stream())
                             .toList()));
         }
         return answer;
@@ -200,8 +203,8 @@ public final class RolloutSteps {
 
     /** Somebody may have mended the drift that holds a member. The longer it has lasted, the more rarely the device is asked. */
     private void compareDrifted() {
-        List<String> held = names(
-                subject.members(rollout.skipped().keySet()).filter(member -> member.hold() == Member.Hold.DRIFTED));
+        List<String> held = names(subject.members(rollout.members().skipped().keySet())
+                .filter(member -> member.hold() == Member.Hold.DRIFTED));
         if (!held.isEmpty()) {
             Duration age = Comparators.max(
                     DRIFT_AGE_MIN, Duration.between(call.since(), call.now()).dividedBy(2));
@@ -211,7 +214,7 @@ public final class RolloutSteps {
 
     /** The readers of each target see the comment, and may not know the other targets. */
     private String on(List<String> names) {
-        return rollout.kind() == null ? " on " + HealthCheck.names(names) : "";
+        return rollout.goal().kind() == null ? " on " + HealthCheck.names(names) : "";
     }
 
     private static List<String> names(Stream<Member> members) {
@@ -220,19 +223,21 @@ public final class RolloutSteps {
 
     /** Waits until the wave is ready and has stayed so for the soak time. Answers with the gate. */
     private Result soak() {
-        if (rollout.wave() == rollout.resumed() && rollout.stage() == Rollout.Stage.GATE) {
+        if (rollout.position().wave() == rollout.position().resumed()
+                && rollout.position().stage() == Rollout.Stage.GATE) {
             return new Done(JsonNodeFactory.instance.objectNode(), "the wave was healthy before the recovery");
         }
         if (call.isDryRun()) {
             return await(
-                    gate(JsonNodeFactory.instance.objectNode()), "wave " + rollout.wave() + " to be ready and to soak");
+                    gate(JsonNodeFactory.instance.objectNode()),
+                    "wave " + rollout.position().wave() + " to be ready and to soak");
         }
         if (isConfirmationDue()) {
             return confirm(memo.deepCopy());
         }
         boolean wasReady = call.memo().has("wasReady");
         if (!wasReady) {
-            subject.readAgain(rollout.clusters(rollout.wave()));
+            subject.readAgain(rollout.position().clusters(rollout.position().wave()));
         }
         HealthCheck check = check(wasReady ? Set.of() : fresh());
         if (check.problem().isPresent()) {
@@ -319,7 +324,8 @@ public final class RolloutSteps {
         return isUnproven && !memo.has("wasUnproven")
                 ? new StepFunction.Pause(
                         next.put("wasUnproven", true),
-                        "none of the " + subject.noun() + " of wave " + rollout.wave()
+                        "none of the " + subject.noun() + " of wave "
+                                + rollout.position().wave()
                                 + " became ready, so the wave proves nothing. Resume to go on, or abort")
                 : new Done(gate(check.answer()), "");
     }
@@ -362,15 +368,18 @@ public final class RolloutSteps {
 
     /** The members that the present wave has updated. */
     private Set<String> fresh() {
-        Set<String> fresh = new HashSet<>(rollout.clusters(rollout.wave()));
-        rollout.clusters(rollout.wave() - 1).forEach(fresh::remove);
-        fresh.addAll(rollout.joined());
-        subject.members(rollout.absent()).filter(Member::isAbsent).forEach(member -> fresh.remove(member.name()));
+        Set<String> fresh =
+                new HashSet<>(rollout.position().clusters(rollout.position().wave()));
+        rollout.position().clusters(rollout.position().wave() - 1).forEach(fresh::remove);
+        fresh.addAll(rollout.members().joined());
+        subject.members(rollout.members().absent())
+                .filter(Member::isAbsent)
+                .forEach(member -> fresh.remove(member.name()));
         return fresh;
     }
 
     private ObjectNode gate(ObjectNode answer) {
-        return answer(answer, Rollout.Stage.GATE, rollout.skipped())
+        return answer(answer, Rollout.Stage.GATE, rollout.members().skipped())
                 .set("gate", subject.policy().gate());
     }
 
@@ -407,7 +416,7 @@ public final class RolloutSteps {
             notes.add(unread.size() + " not confirmed by a read: " + HealthCheck.names(unread));
         }
         answer.put("note", notes.isEmpty() ? null : String.join("; ", notes));
-        return rollout.kind() == null ? answer : answer.set("absent", Rollout.JSON.valueToTree(members));
+        return rollout.goal().kind() == null ? answer : answer.set("absent", Rollout.JSON.valueToTree(members));
     }
 
     /** Waits until a skipped member can be updated. */
@@ -418,22 +427,22 @@ public final class RolloutSteps {
         }
         if (call.isDryRun() || call.isLate() || subject.isSuperseded()) {
             return new Done(
-                    answer(answer, Rollout.Stage.DONE, rollout.skipped()),
+                    answer(answer, Rollout.Stage.DONE, rollout.members().skipped()),
                     "the skipped " + subject.noun() + " stay as they are");
         }
-        if (rollout.downgrade() && rollout.skipped().isEmpty()) {
+        if (rollout.goal().downgrade() && rollout.members().skipped().isEmpty()) {
             return subject.finish("Rollout finished: " + subject.title(), catchingUp(answer, Map.of()));
         }
         Optional<String> closed = subject.hold().map(RolloutSteps::endOf).or(this::closedWindow);
         if (closed.isEmpty()) {
-            compare(names(subject.members(rollout.skipped().keySet())
+            compare(names(subject.members(rollout.members().skipped().keySet())
                     .filter(member -> member.skip().isEmpty())));
             compareDrifted();
         }
         Map<String, Rollout.Skip> skipped = new TreeMap<>();
         List<Member> started = new ArrayList<>();
         boolean isVerified = subject.verifier().isPresent();
-        for (Member member : subject.members(rollout.skipped().keySet())
+        for (Member member : subject.members(rollout.members().skipped().keySet())
                 .filter(one -> !one.hasChange())
                 .toList()) {
             if (closed.isEmpty() && member.skip().isEmpty() && (started.isEmpty() || !isVerified)) {
@@ -442,14 +451,14 @@ public final class RolloutSteps {
                 skipped.put(member.name(), member.skip().orElse(Rollout.Skip.ABSENT));
             }
         }
-        if (rollout.kind() != null
+        if (rollout.goal().kind() != null
                 && started.isEmpty()
                 && !skipped.containsValue(Rollout.Skip.ABSENT)
                 && subject.members(skipped.keySet()).noneMatch(member -> member.hold() == Member.Hold.DRIFTED)) {
 
             return new Done(answer(answer, Rollout.Stage.DONE, skipped), "");
         }
-        if (skipped.size() == rollout.skipped().size()) {
+        if (skipped.size() == rollout.members().skipped().size()) {
             return await(
                     answer.put(RolloutAlarms.PLANNED, closed.isPresent()),
                     closed.orElse(HealthCheck.names(skipped.keySet()) + " to catch up"));
@@ -463,7 +472,7 @@ public final class RolloutSteps {
         if (isVerified && !started.isEmpty()) {
             answer.put(CatchUpCheck.STAGE, CatchUpCheck.COMPARING);
         }
-        if (rollout.downgrade()) { // these clusters need the permission, so one more transaction removes it
+        if (rollout.goal().downgrade()) { // these clusters need the permission, so one more transaction removes it
             answer(answer, Rollout.Stage.CATCHING_UP, skipped);
         }
         return subject.catchUp(started, "Catching up: " + subject.title() + on(names), answer);
@@ -471,9 +480,9 @@ public final class RolloutSteps {
 
     /** Waits for the answers of the members that have caught up, and for their health check. */
     private Result settle() {
-        HealthCheck check = check(Set.copyOf(rollout.joined()));
+        HealthCheck check = check(Set.copyOf(rollout.members().joined()));
         if (CatchUpCheck.stage(call).equals(CatchUpCheck.UNDOING)) {
-            ObjectNode answer = catchingUp(settled(check), rollout.skipped());
+            ObjectNode answer = catchingUp(settled(check), rollout.members().skipped());
             return catchUpCheck().flatMap(one -> one.awaitUndo(answer)).orElseGet(() -> new Done(answer, ""));
         }
         if (isConfirmationDue()) {
@@ -489,26 +498,27 @@ public final class RolloutSteps {
             if (subject.confirmBy().isPresent()) {
                 return confirm(check.memo());
             }
-            subject.silent(ready(rollout.joined(), check)).forEach(check::lose);
+            subject.silent(ready(rollout.members().joined(), check)).forEach(check::lose);
             return new Done(settled(check), "");
         });
     }
 
     private ObjectNode settled(HealthCheck check) {
-        return notReached(check.answer(), unconfirmed(rollout.skipped().keySet()))
+        return notReached(
+                        check.answer(), unconfirmed(rollout.members().skipped().keySet()))
                 .putNull(CatchUpCheck.STAGE);
     }
 
     private Optional<CatchUpCheck> catchUpCheck() {
         return subject.verifier()
                 .filter(_ -> !CatchUpCheck.stage(call).isEmpty())
-                .flatMap(verifier -> subject.members(rollout.joined())
+                .flatMap(verifier -> subject.members(rollout.members().joined())
                         .findFirst()
                         .map(member -> new CatchUpCheck(call, rollout, subject, verifier, member)));
     }
 
     private Result goBack() throws ProblemException {
-        if (rollout.isFinished()) {
+        if (rollout.position().isFinished()) {
             throw problem(
                     "the rollout has finished, so it can only be undone. On the command line, run 'trimtab rollouts undo "
                             + call.instance() + "'");
@@ -521,14 +531,14 @@ public final class RolloutSteps {
 
     private Result undoWave() {
         int wave = call.arguments().path("wave").asInt();
-        List<String> due = rollout.clusters(wave).stream()
-                .skip(rollout.clusters(wave - 1).size())
+        List<String> due = rollout.position().clusters(wave).stream()
+                .skip(rollout.position().clusters(wave - 1).size())
                 .toList();
         ObjectNode answer =
                 JsonNodeFactory.instance.objectNode().put("wave", wave).put(Progress.WENT_BACK, false);
         return subject.undo(
                 wave,
-                "Wave " + wave + " of " + rollout.waves().size() + ": " + subject.title(),
+                "Wave " + wave + " of " + rollout.position().waves().size() + ": " + subject.title(),
                 noteHealth(answer, subject.members(due).toList()));
     }
 
@@ -540,7 +550,7 @@ public final class RolloutSteps {
         subject.readAgain(rollout.updated());
         List<Member> updated = subject.members(rollout.updated()).toList();
         List<String> late = names(updated.stream().filter(member -> !member.isReady() && !member.isAbsent()));
-        Set<String> absentBefore = Set.copyOf(rollout.absent());
+        Set<String> absentBefore = Set.copyOf(rollout.members().absent());
         Duration waited = Duration.between(call.since(), call.now());
         if (updated.stream()
                 .filter(member -> !member.isLate(waited, subject.policy()))
@@ -551,31 +561,32 @@ public final class RolloutSteps {
                     JsonNodeFactory.instance.objectNode(), "the " + subject.noun() + " to be ready without the change");
         }
         List<String> unconfirmed = names(updated.stream().filter(Member::mayRunChange));
-        subject.verifier().ifPresent(one -> one.noteUnconfirmedUndo(rollout.lastForward(), unconfirmed));
+        subject.verifier()
+                .ifPresent(one -> one.noteUnconfirmedUndo(rollout.commits().lastForward(), unconfirmed));
         requireUndone(updated);
-        Optional<StepFunction.Wait> recovery =
-                subject.verifier().flatMap(one -> one.awaitRecovery(rollout.lastForward(), call, unconfirmed.size()));
+        Optional<StepFunction.Wait> recovery = subject.verifier()
+                .flatMap(one -> one.awaitRecovery(rollout.commits().lastForward(), call, unconfirmed.size()));
         if (recovery.isPresent()) {
             return recovery.get();
         }
         requireReadyAgain(updated);
         List<String> left = names(updated.stream()
                 .filter(member -> (member.isAbsent() && member.mayRunChange())
-                        || (rollout.kind() != null && member.hold() != null)));
+                        || (rollout.goal().kind() != null && member.hold() != null)));
         ObjectNode answer = notReached(JsonNodeFactory.instance.objectNode().put(Progress.WENT_BACK, true), left);
         List<String> edited = names(updated.stream().filter(Member::keepsOwnValue));
         if (!edited.isEmpty()) {
             addNote(answer, "left with values that somebody has set at the device: " + HealthCheck.names(edited));
         }
         if (subject.verifier()
-                .filter(one -> one.hasNotRecovered(rollout.lastForward()))
+                .filter(one -> one.hasNotRecovered(rollout.commits().lastForward()))
                 .isPresent()) {
             addNote(
-                    answer.put(Verifications.NOT_RECOVERED, rollout.lastForward()),
+                    answer.put(Verifications.NOT_RECOVERED, rollout.commits().lastForward()),
                     "not everything worked again after the undo");
         }
-        if (rollout.kind() != null) {
-            Map<String, Rollout.Skip> skipped = new TreeMap<>(rollout.skipped());
+        if (rollout.goal().kind() != null) {
+            Map<String, Rollout.Skip> skipped = new TreeMap<>(rollout.members().skipped());
             updated.stream()
                     .filter(member -> member.hold() != null)
                     .forEach(member -> skipped.put(member.name(), Rollout.Skip.HELD));
@@ -595,8 +606,9 @@ public final class RolloutSteps {
 
     private void requireUndone(List<Member> updated) throws ProblemException {
         List<Member> keeping = updated.stream()
-                .filter(member ->
-                        !member.isAbsent() && member.mayRunChange() && (rollout.kind() != null || !member.hasChange()))
+                .filter(member -> !member.isAbsent()
+                        && member.mayRunChange()
+                        && (rollout.goal().kind() != null || !member.hasChange()))
                 .toList();
         if (!keeping.isEmpty()) {
             String advice = keeping.stream().allMatch(Member::differs)
@@ -609,16 +621,16 @@ public final class RolloutSteps {
                     "communication",
                     UNCONFIRMED_UNDO,
                     "the rollout could not be rolled back: " + HealthCheck.names(names(keeping.stream()))
-                            + " may still have the change" + (rollout.kind() == null ? "" : advice)));
+                            + " may still have the change" + (rollout.goal().kind() == null ? "" : advice)));
         }
     }
 
     /** A member that worked before the change has to work after the rollback. A target that keeps somebody's newer values has had none. */
     private void requireReadyAgain(List<Member> updated) throws ProblemException {
-        Set<String> unready = Set.copyOf(rollout.unready());
+        Set<String> unready = Set.copyOf(rollout.members().unready());
         List<Member> down = updated.stream()
                 .filter(member -> !member.isReady() && !member.isAbsent() && !unready.contains(member.name()))
-                .filter(member -> rollout.kind() == null || member.hold() == null)
+                .filter(member -> rollout.goal().kind() == null || member.hold() == null)
                 .toList();
         if (!down.isEmpty()) {
             Member first = down.getFirst();

@@ -190,13 +190,14 @@ public final class Rollouts {
                                 Rollout.ofOrder(order),
                                 subjects.beforeStart(order, reader(principal)),
                                 Policy.waves(sizes))
+                        .position()
                         .waves());
     }
 
     /** The waves that an order would have. */
     List<Rollout.Wave> plan(Principal principal, Order order) {
         requireNoOverlap(order);
-        return subjects.plan(order, reader(principal)).waves();
+        return subjects.plan(order, reader(principal)).position().waves();
     }
 
     Policy policy(Principal principal, Order order) {
@@ -323,8 +324,11 @@ public final class Rollouts {
 
         if (!goBack
                 && progress.rollout()
-                        .flatMap(rollout ->
-                                transactions.confirmedCommits().deadline(OnTargets.commitId(id), rollout.transaction()))
+                        .flatMap(rollout -> transactions
+                                .confirmedCommits()
+                                .deadline(
+                                        OnTargets.commitId(id),
+                                        rollout.commits().transaction()))
                         .filter(clock.instant()::isBefore)
                         .isPresent()) {
             throw Planner.refusal(

@@ -77,12 +77,12 @@ final class Subjects {
 
     /** The {@code reader} gives targets with the rights of whoever asks. */
     Subject of(String instance, Rollout rollout, Function<String, VisibleTarget> reader) {
-        return rollout.kind() == null
+        return rollout.goal().kind() == null
                 ? new BundleVersion(
                         rollout,
                         new Deployment(
-                                reader.apply(rollout.target()),
-                                rollout.deployment(),
+                                reader.apply(rollout.goal().target()),
+                                rollout.goal().deployment(),
                                 kernel.clock().instant()))
                 : of(instance, order(instance), rollout, reader);
     }
@@ -117,7 +117,7 @@ final class Subjects {
 
     private Subject of(String instance, Order order, Rollout rollout, Function<String, VisibleTarget> reader) {
         SortedMap<Long, Map<TargetId, Revision>> made = new TreeMap<>();
-        rollout.made().forEach(index -> made.put(index, revisions(index)));
+        rollout.commits().made().forEach(index -> made.put(index, revisions(index)));
         Set<String> updated = rollout.updated().stream()
                 .map(order.places()::get)
                 .filter(Objects::nonNull)
@@ -134,7 +134,7 @@ final class Subjects {
                 rollout,
                 new Policy(policy).verifying(order.watchOrNone()).withWaves(),
                 verifications,
-                new Evidence(kernel, made, rollout.undone(), updated, order.isOfPlaces()),
+                new Evidence(kernel, made, rollout.commits().undone(), updated, order.isOfPlaces()),
                 reader);
         return order.template() == null
                 ? new ConfigChange(poll)

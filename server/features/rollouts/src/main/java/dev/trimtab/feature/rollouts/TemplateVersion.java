@@ -47,7 +47,7 @@ final class TemplateVersion extends OnTargets {
     }
 
     private void requireNotWithdrawn() {
-        if (!poll.rollout().made().isEmpty() && isSuperseded()) {
+        if (!poll.rollout().commits().made().isEmpty() && isSuperseded()) {
             throw Planner.refusal("somebody has deleted the next version of service " + template.service());
         }
     }

@@ -123,26 +123,28 @@ record Undos(Kernel kernel, Workflows workflows, Rollouts rollouts, Subjects sub
     /** A rollout gives all clusters one version, so it undoes another only if none has or had a third. */
     private Resumption earlierVersion(Principal principal, Progress progress) {
         Rollout done = progress.rollout().orElseThrow();
-        Deployment now = rollouts.deployment(principal, done.target(), done.deployment());
+        Goal goal = done.goal();
+        Deployment now = rollouts.deployment(principal, goal.target(), goal.deployment());
         List<String> others = now.clusters().stream()
                 .filter(one ->
-                        !(one.wanted().equals(done.version()) || one.wanted().equals(done.from()))
-                                || !done.previous()
-                                        .getOrDefault(one.name(), done.from())
-                                        .equals(done.from()))
+                        !(one.wanted().equals(goal.version()) || one.wanted().equals(goal.from()))
+                                || !done.members()
+                                        .previous()
+                                        .getOrDefault(one.name(), goal.from())
+                                        .equals(goal.from()))
                 .map(Cluster::name)
                 .toList();
         if (!others.isEmpty()) {
-            throw Planner.refusal("an undo would give " + done.from() + " to " + HealthCheck.names(others)
+            throw Planner.refusal("an undo would give " + goal.from() + " to " + HealthCheck.names(others)
                     + ", which had or got another version; start a rollout of the version that you want");
         }
         return new Resumption(
-                done.target(),
-                done.deployment(),
-                done.from(),
-                new Semver(done.version()).isGreaterThan(done.from()),
+                goal.target(),
+                goal.deployment(),
+                goal.from(),
+                new Semver(goal.version()).isGreaterThan(goal.from()),
                 0,
-                done.waves().subList(0, done.wave()).reversed(),
+                done.position().waves().subList(0, done.position().wave()).reversed(),
                 new TreeMap<>(),
                 new TreeMap<>(),
                 null);
@@ -151,11 +153,12 @@ record Undos(Kernel kernel, Workflows workflows, Rollouts rollouts, Subjects sub
     private Tried tryOut(Principal principal, Progress progress, String comment) {
         String id = progress.instance().id();
         Rollout done = progress.rollout().orElseThrow();
-        List<Long> indexes = new ArrayList<>(done.inEffect().reversed());
+        List<Long> indexes = new ArrayList<>(done.commits().inEffect().reversed());
         byRollout()
                 .get(id)
-                .forEach(
-                        aborted -> rollouts.whole(aborted).rollout().ifPresent(one -> indexes.removeAll(one.undone())));
+                .forEach(aborted -> rollouts.whole(aborted)
+                        .rollout()
+                        .ifPresent(one -> indexes.removeAll(one.commits().undone())));
         // The undo of a member that had caught up is in effect, and is not to be undone.
         indexes.removeIf(index -> changes(index).values().stream()
                 .anyMatch(change -> change.lineage().isUndo()));
@@ -197,7 +200,7 @@ record Undos(Kernel kernel, Workflows workflows, Rollouts rollouts, Subjects sub
                         && !one.getValue().edits().isEmpty())
                 .map(one -> one.getKey().value())
                 .collect(Collectors.toCollection(TreeSet::new));
-        String name = done.waves().reversed().stream()
+        String name = done.position().waves().reversed().stream()
                 .filter(wave -> wave.clusters().stream().anyMatch(changed::contains))
                 .map(Rollout.Wave::name)
                 .findFirst()

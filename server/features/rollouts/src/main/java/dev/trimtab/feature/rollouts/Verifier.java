@@ -73,7 +73,7 @@ record Verifier(OnTargets.Poll poll, HealthGate gate) {
         Order.Watch watch = poll.order().watchOrNone();
         Set<String> changed = Sets.union(Set.copyOf(members), watch.rendered());
         Set<String> all = new HashSet<>(Sets.union(changed, watch.others()));
-        if (!poll.rollout().isFinished()) {
+        if (!poll.rollout().position().isFinished()) {
             all.addAll(poll.rollout().updated());
         }
         if (!gate.watch().isEmpty()) {
@@ -121,7 +121,8 @@ record Verifier(OnTargets.Poll poll, HealthGate gate) {
     }
 
     private Optional<Verification> passed() {
-        return store().find(poll.rollout().transaction()).filter(result -> result.outcome() == Outcome.PASSED);
+        return store().find(poll.rollout().commits().transaction())
+                .filter(result -> result.outcome() == Outcome.PASSED);
     }
 
     /** The targets that have accepted a new login when the last wave passed. */
@@ -139,7 +140,7 @@ record Verifier(OnTargets.Poll poll, HealthGate gate) {
      * @param waited since the wave has settled. What is unknown has the time that members have
      */
     Finding compare(Duration waited) {
-        long transaction = poll.rollout().transaction();
+        long transaction = poll.rollout().commits().transaction();
         Snapshot baseline = stored().orElse(null);
         if (transaction == 0 || baseline == null || hasPassed()) { // a policy may have got the check during the wave
             return Finding.WORKS;
@@ -184,8 +185,8 @@ record Verifier(OnTargets.Poll poll, HealthGate gate) {
     /** Notes how it stands before the undo of a wave that was never compared. No login delays that undo. */
     void noteUncompared(long transaction) {
         stored().filter(_ -> transaction != 0
-                        && transaction == poll.rollout().transaction()
-                        && poll.rollout().lastForward() == 0
+                        && transaction == poll.rollout().commits().transaction()
+                        && poll.rollout().commits().lastForward() == 0
                         && store().find(transaction).isEmpty())
                 .ifPresent(baseline -> {
                     Changes changes = changes(List.of(transaction), UnaryOperator.identity());
@@ -237,8 +238,8 @@ record Verifier(OnTargets.Poll poll, HealthGate gate) {
         var strict = new HealthGate(gate.settle(), gate.watch(), List.of(), gate.maxLoss());
         // The baseline has what the earlier waves have added or switched on, and their undo takes that away.
         Changes undone = changes(
-                poll.rollout().made().stream()
-                        .filter(index -> index < poll.rollout().lastForward())
+                poll.rollout().commits().made().stream()
+                        .filter(index -> index < poll.rollout().commits().lastForward())
                         .toList(),
                 TreeEdits::reverse);
         HealthReader reader =
