@@ -39,6 +39,7 @@
     <module>server/southbound/gnmi</module>
     <module>server/southbound/netconf</module>
     <module>server/southbound/adapters</module>
+    <module>server/changes</module>
     <module>server/access</module>
     <module>server/cluster</module>
     <module>server/instruments</module>
@@ -46,6 +47,7 @@
     <module>model-tools</module>
     <module>portal</module>
     <module>workflow</module>
+    <module>server/timeline</module>
     <module>server/api</module>
     <module>server/plugins</module>
     <module>server/onboarding</module>
@@ -503,6 +505,16 @@
       <dependency>
         <groupId>dev.trimtab</groupId>
         <artifactId>trimtab-reviews</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.trimtab</groupId>
+        <artifactId>trimtab-changes</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.trimtab</groupId>
+        <artifactId>trimtab-timeline</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -23,6 +23,10 @@
     </dependency>
     <dependency>
       <groupId>dev.trimtab</groupId>
+      <artifactId>trimtab-changes</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.trimtab</groupId>
       <artifactId>trimtab-documents</artifactId>
     </dependency>
     <dependency>

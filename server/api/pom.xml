@@ -31,6 +31,14 @@
     </dependency>
     <dependency>
       <groupId>dev.trimtab</groupId>
+      <artifactId>trimtab-changes</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.trimtab</groupId>
+      <artifactId>trimtab-timeline</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.trimtab</groupId>
       <artifactId>trimtab-southbound</artifactId>
     </dependency>
     <dependency>

@@ -89,6 +89,11 @@ public sealed interface Effect {
         public Change(List<Write> operations, JsonNode revisions, String comment, long undone) {
             this(operations, revisions, comment, undone, false);
         }
+
+        /** Returns the change of a call of {@code trimtab.set} with choices, whose arguments have been checked. */
+        public static Change of(Call call) {
+            return Functions.change(call.arguments());
+        }
     }
 
     /**

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Splitter;
+import com.google.common.collect.Sets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -24,11 +25,14 @@ final class Functions {
     /** Arguments that are paths of nodes. */
     static final List<String> PATHS = List.of("path", "create", "update", "replace", "delete", "allocate");
 
+    /** The arguments of {@code trimtab.set} that say how and when its change takes effect. */
+    private static final Set<String> CHOICES = Set.of("verify", "start-at", "start-within", "undo-if-refused");
+
     private static final Map<String, Set<String>> ARGUMENTS = Map.of(
             "trimtab.get",
             Set.of("target", "path", "content"),
             "trimtab.set",
-            Set.of("operations", "expected", "comment", "allow-effects"),
+            Sets.union(Set.of("operations", "expected", "comment", "allow-effects"), CHOICES),
             "trimtab.undo",
             Set.of("transaction", "comment", "allow-effects"),
             "trimtab.require",
@@ -74,6 +78,7 @@ final class Functions {
         faults.requireOneOf(with, "outcome", List.of("applied"));
         faults.requireOneOf(with, "output", List.of("content", "raw", "response"));
         faults.requireOneOf(with, "exclude-requester", List.of("true", "false"));
+        faults.requireOneOf(with, "undo-if-refused", List.of("true", "false"));
         switch (function) {
             case "trimtab.get", "trimtab.call" -> List.of("target", "path").forEach(one -> faults.require(with, one));
             case "trimtab.set" ->
@@ -125,7 +130,7 @@ final class Functions {
                 OPERATIONS.stream().filter(operation.members()::containsKey).toList();
         faults.allowForNew(
                 operation,
-                Set.of("target", "value", "create", "update", "replace", "delete", "allocate"),
+                Set.of("target", "value", "import", "create", "update", "replace", "delete", "allocate"),
                 "an operation");
         faults.require(operation, "target");
         if (kinds.size() != 1) {
@@ -192,14 +197,12 @@ final class Functions {
                             text(with, "target"),
                             text(with, "path"),
                             with.path("content").asText("config"));
-                case "trimtab.set" ->
-                    new Effect.Change(
-                            writes(with.path("operations")),
-                            object(with, "expected"),
-                            with.path("comment").asText(""),
-                            0,
-                            false,
-                            allowedEffects(with));
+                case "trimtab.set" -> {
+                    Effect.Change change = change(with);
+                    boolean hasChoices = CHOICES.stream().anyMatch(with::has)
+                            || with.path("operations").valueStream().anyMatch(one -> one.has("import"));
+                    yield hasChoices ? call(function, with, dialect) : change;
+                }
                 case "trimtab.undo" -> undo(with);
                 case "trimtab.require" -> requirement(with, now, dialect);
                 case "trimtab.approve" ->
@@ -249,6 +252,16 @@ final class Functions {
 
     private static Duration time(JsonNode with, String name, Dialect dialect) {
         return with.has(name) ? Durations.parse(with.path(name), dialect) : Duration.ZERO;
+    }
+
+    static Effect.Change change(JsonNode with) {
+        return new Effect.Change(
+                writes(with.path("operations")),
+                object(with, "expected"),
+                with.path("comment").asText(""),
+                0,
+                false,
+                allowedEffects(with));
     }
 
     private static List<Effect.Write> writes(JsonNode operations) {

@@ -68,6 +68,7 @@ public final class FeatureList {
                 p -> new ServicesFeature(p.kernel(), p.ownership()),
                 p -> new GitOpsFeature(
                         p.kernel(),
+                        p.changes(),
                         p.ownership(),
                         p.changeRequests(),
                         p.past(),
@@ -92,7 +93,13 @@ public final class FeatureList {
                         p.past(),
                         p.base().supervisor(),
                         p.workflows()),
-                p -> new RolloutsFeature(p.kernel(), p.base().backends(), p.workflows(), p.ownership(), p.features()),
+                p -> new RolloutsFeature(
+                        p.kernel(),
+                        p.base().backends(),
+                        p.workflows(),
+                        p.ownership(),
+                        p.features(),
+                        p.base().identities().signingKey()::keyedHash),
                 p -> new CiFeature(p.workflows(), access),
                 p -> new MachinesFeature(p.kernel()),
                 p -> new LinksFeature(

@@ -63,7 +63,7 @@ public record OnboardingFeature(
                 bounds,
                 deviceRoutes.proxies().outbound());
         api.routes().answer(OnboardingApi.BUILD_DEVICE_MODEL, builds::post);
-        var deviceLists = new TargetImportResource(kernel, api.changes());
+        var deviceLists = new TargetImportResource(kernel, api.changes(), api.codec());
         api.routes().handle(OnboardingApi.ADD_TARGETS, deviceLists::post);
         api.routes().answer(OnboardingApi.PREVIEW_TARGETS, deviceLists::preview);
     }

@@ -18,6 +18,7 @@ import dev.trimtab.core.command.ConsentRequiredException;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.RollbackCommand;
+import dev.trimtab.core.command.Terms;
 import dev.trimtab.core.port.plugin.Plugins;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.runtime.controller.Supervisor;
@@ -255,7 +256,7 @@ class DestructiveChangeTest {
     private void undo(long index) {
         server.service()
                 .rollbacks()
-                .rollBack(new RollbackCommand(ADMIN, index, "", "", false).allowing(DELETE), () -> false);
+                .rollBack(new RollbackCommand(ADMIN, index, Terms.NONE.allowing(DELETE)), () -> false);
     }
 
     private CommitResult unconfirmed(Operation operation) {

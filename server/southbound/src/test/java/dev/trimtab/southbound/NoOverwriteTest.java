@@ -16,6 +16,7 @@ import dev.trimtab.core.command.Migrated;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.RollbackCommand;
 import dev.trimtab.core.command.TargetChange;
+import dev.trimtab.core.command.Terms;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.transaction.TestServer;
@@ -117,7 +118,7 @@ class NoOverwriteTest {
     void undoIsRefusedToo() {
         CommitResult change = router.set(MTU, "9000");
         router.device().configure(MTU, "1400");
-        var undo = new RollbackCommand(TestServer.ADMIN, change.index(), "", "", false).withNoOverwrite(true);
+        var undo = new RollbackCommand(TestServer.ADMIN, change.index(), Terms.NONE.withNoOverwrite(true));
 
         assertThatThrownBy(() -> router.server.service().rollbacks().rollBack(undo, () -> false))
                 .hasMessageContainingAll(MTU, "1400");

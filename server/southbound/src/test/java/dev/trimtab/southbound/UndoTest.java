@@ -16,6 +16,7 @@ import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.RollbackCommand;
+import dev.trimtab.core.command.Terms;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.log.TargetResult.Status;
 import dev.trimtab.core.transaction.TestServer;
@@ -327,7 +328,7 @@ class UndoTest {
     }
 
     private CommitResult undoUnattended(CommitResult change) {
-        var request = new RollbackCommand(TestServer.ADMIN, change.index(), "", "", false);
+        var request = new RollbackCommand(TestServer.ADMIN, change.index(), Terms.NONE);
         return router.server
                 .service()
                 .commit(router.server.service().rollbacks().undoing(request, true));

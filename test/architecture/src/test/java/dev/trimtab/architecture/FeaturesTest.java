@@ -36,6 +36,8 @@ class FeaturesTest {
             "server/queries",
             "server/claims",
             "server/reviews",
+"server/changes",
+"server/timeline",
             "server/access",
             "server/cluster",
             "server/instruments",
@@ -84,6 +86,8 @@ class FeaturesTest {
                     "dev.trimtab.queries..",
                     "dev.trimtab.claims..",
                     "dev.trimtab.reviews..",
+"dev.trimtab.changes..",
+"dev.trimtab.timeline..",
                     "dev.trimtab.access..",
                     "dev.trimtab.cluster..",
                     "dev.trimtab.instruments..",
@@ -146,7 +150,12 @@ class FeaturesTest {
     /** Names are strings, which the classes' dependencies do not show. */
     @ArchTest
     static void genericCodeNamesNoModel(JavaClasses unused) throws IOException {
-        assertThat(linesOf(NAMED, GENERIC.toArray(String[]::new))).isEmpty();
+        assertThat(linesOf(NAMED, GENERIC.toArray(String[]::new)))
+                .as("only the member of an answer that names a deferred change")
+                .satisfiesExactlyInAnyOrder(
+                        line -> assertThat(line).contains("/Deferral.java", "String NAME = "),
+                        line -> assertThat(line).contains("/TransactionWrites.java", ".withRollout(id)"),
+                        line -> assertThat(line).contains("/SetOutcomes.java", ".setRollout(id)"));
     }
 
     /** These two name features and the inventories of other programs, so they are not among the generic modules. */

@@ -59,6 +59,13 @@ public record Cause(
         return terms == null ? WriteTerms.of(EarlierWorkflows.CONSENT) : terms;
     }
 
+    /** Whether the instance makes the deferred change of a step of the workflow with this subject. */
+    boolean isOfStepOf(String subject) {
+        return starter != null
+                && starter.method().equals(Workflow.METHOD)
+                && starter.subject().equals(subject);
+    }
+
     boolean isOwnOf(Principal principal) {
         return starter != null
                 && starter.isAuthor()

@@ -98,6 +98,12 @@ final class DryRun {
                 assumed.add("the action " + ActionStep.of(call) + " succeeds without an output");
                 yield Engine.Answer.of(JsonNodeFactory.instance.objectNode());
             }
+            case Effect.Call call
+            when call.function().equals(SetStep.FUNCTION) -> {
+                SetStep step = SetStep.of(call);
+                assumed.addAll(step.assumptions());
+                yield step.importing().isEmpty() ? change(step.change(), null) : planned(step.change());
+            }
             case Effect.Call call -> call(call);
             case Effect.Condition condition -> {
                 assumed.add("'" + condition.query() + "' holds at " + condition.where());

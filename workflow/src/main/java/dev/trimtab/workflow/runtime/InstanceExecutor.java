@@ -6,6 +6,12 @@ import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
+import dev.trimtab.changes.Answer;
+import dev.trimtab.changes.Change;
+import dev.trimtab.changes.Deferral;
+import dev.trimtab.changes.How;
+import dev.trimtab.changes.Options;
+import dev.trimtab.changes.Verdict;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.Source;
@@ -14,8 +20,10 @@ import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Consent;
 import dev.trimtab.core.command.ConsentRequiredException;
 import dev.trimtab.core.command.DestructiveEffect;
+import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.RollbackCommand;
 import dev.trimtab.core.command.TargetLockedException;
+import dev.trimtab.core.command.Terms;
 import dev.trimtab.core.feed.StateNeeds;
 import dev.trimtab.core.log.RecordChange;
 import dev.trimtab.core.log.history.History;
@@ -42,6 +50,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -56,6 +65,9 @@ final class InstanceExecutor {
 
     /** How often a step asks again for a target that a pending commit locks. */
     private static final Duration LOCK_POLL = Duration.ofSeconds(1);
+
+    /** How often a step asks for the verdict of its deferred change. */
+    private static final Duration VERDICT_POLL = Duration.ofSeconds(1);
 
     private final WorkflowServices parts;
     private final Instances instances;
@@ -109,6 +121,13 @@ final class InstanceExecutor {
             // The change is committed and its answer was never noted, as after a crash. It has to be undone too.
             next = decision.of(engine, answer(engine.retry(state, now()), earlier(pending)), now());
         }
+        Optional<String> deferred = SetStep.handedOver(pending);
+        if (deferred.isPresent() && !deferred.equals(SetStep.handedOver(next.pending()))) {
+            long stays = abandon(deferred.get());
+            if (stays != 0 && next.undoing() && !state.undoing()) {
+                next = decision.of(engine, answer(engine.retry(state, now()), stays), now());
+            }
+        }
         state = next;
         boolean isSaved = save();
         if (isSaved
@@ -119,6 +138,20 @@ final class InstanceExecutor {
             parts.withdraw().accept(call.memo().path(Effect.Call.REQUEST).asText());
         }
         return isSaved;
+    }
+
+    /** Aborts a deferred change that no step waits for any more. Returns its transaction if it has been kept by now, and otherwise 0. */
+    private long abandon(String id) {
+        try {
+            parts.changes().verdicts().abort(workflow.principal(), id, "the workflow has left its step");
+            Verdict verdict = parts.changes().verdicts().of(workflow.principal(), id);
+            return verdict.stand() == Verdict.Stand.KEPT ? verdict.transaction() : 0;
+        } catch (FailureException e) {
+            if (e.failure() instanceof Failure.NotFound) {
+                return 0; // it has ended long ago
+            }
+            throw e;
+        }
     }
 
     private static boolean isCommitted(State.Pending pending) {
@@ -249,6 +282,8 @@ final class InstanceExecutor {
                             new StepFunction.Commit(change, JsonNodeFactory.instance.objectNode(), false, null)));
                 case Effect.Call call
                 when call.function().equals(ActionStep.FUNCTION) -> forStarter(() -> action(call));
+                case Effect.Call call
+                when call.function().equals(SetStep.FUNCTION) -> forStarter(() -> set(pending, SetStep.of(call)));
                 case Effect.Call call -> call(pending, call);
                 case Effect.Outcome outcome -> outcome(outcome);
                 case Effect.Condition condition -> condition(condition);
@@ -438,8 +473,87 @@ final class InstanceExecutor {
         return parts.reads().read(workflow.principal(), Action.READ, Configurations.target(target));
     }
 
-    /** The transaction and the state in which it is made are one entry of the log. */
+    private @Nullable State set(State.Pending pending, SetStep step) throws ProblemException {
+        var commit = new StepFunction.Commit(step.change(), JsonNodeFactory.instance.objectNode(), false, null);
+        if (step.how() instanceof How.Deferred) {
+            return deferred(pending, step, commit);
+        }
+        if (!step.how().undoesIfRefused()) {
+            return change(pending, commit, step::request);
+        }
+        if (pending.made()) {
+            return unlessRefused(pending, step);
+        }
+        // The stored state says that the change is made, so the wait goes on after a restart.
+        return change(pending, commit, step::request) == null
+                ? null
+                : kept.instance().state();
+    }
+
+    /** Waits for the backends of a step's transaction, which is undone if one of them refuses it. */
+    private @Nullable State unlessRefused(State.Pending pending, SetStep step) {
+        CommitResult made =
+                parts.transactions().earlier(workflow.principal(), key(pending)).orElse(null);
+        if (made == null || made.index() == 0) {
+            return answer(state, 0);
+        }
+        runner.watch(kept.instance().id(), Outcomes.present(made.index(), parts));
+        Options options = Options.of(Terms.NONE, step.how()).waiting(Duration.ZERO);
+        Answer answer = parts.changes().await(new Change(workflow.principal(), List.of(), options), made);
+        Instant end = made.time().plus(SetStep.REFUSAL_WAIT);
+        if (Objects.requireNonNull(answer.delivery()).isComplete()) {
+            return answer(state, made.index());
+        }
+        if (isOver(end)) {
+            ObjectNode memo = JsonNodeFactory.instance.objectNode();
+            answer.warnings().forEach(memo.putArray("warnings")::add);
+            return answer(Engine.remember(state, memo, ""), made.index());
+        }
+        state = Engine.remember(
+                state, JsonNodeFactory.instance.objectNode(), "the backends of transaction " + made.index());
+        return sleep(end);
+    }
+
+    /** Hands a change over, and waits for its verdict. After a crash, the step's key finds the same change again. */
+    private @Nullable State deferred(State.Pending pending, SetStep step, StepFunction.Commit commit)
+            throws ProblemException {
+        String id = SetStep.handedOver(pending).orElse(null);
+        if (id == null) {
+            Answer answer;
+            try {
+                answer = parts.changes().make(step.request(onTerms(command(pending, commit), commit)));
+            } catch (ConsentRequiredException refusal) {
+                throw lacksConsent(refusal);
+            }
+            if (answer.handedOver().isEmpty()) {
+                return answer(state, answer.result().index());
+            }
+            id = answer.handedOver().get();
+            state = Engine.remember(state, SetStep.memo(id), "the verdict of " + Deferral.NAME + " " + id);
+        }
+        Verdict verdict = parts.changes().verdicts().of(workflow.principal(), id);
+        return switch (verdict.stand()) {
+            case OPEN -> sleep(now().plus(VERDICT_POLL));
+            case KEPT -> answer(state, verdict.transaction());
+            case FAILED -> throw new ProblemException(Problem.standard("runtime", 409, verdict.sentence()));
+        };
+    }
+
+    private ProblemException lacksConsent(ConsentRequiredException refusal) {
+        return new ProblemException(Problem.standard(
+                "runtime",
+                409,
+                refusal.failure().message() + ": trimtab workflows retry "
+                        + kept.instance().id() + " --" + Consent.OPTION + " " + Consent.to(refusal.effects())));
+    }
+
     private @Nullable State change(State.Pending pending, StepFunction.Commit commit) throws ProblemException {
+        return change(pending, commit, Change::of);
+    }
+
+    /** The transaction and the state in which it is made are one entry of the log. */
+    private @Nullable State change(State.Pending pending, StepFunction.Commit commit, Function<Command, Change> request)
+            throws ProblemException {
         Effect.Change change = commit.change();
         if (pending.made()) {
             return answer(state, earlier(pending));
@@ -448,9 +562,10 @@ final class InstanceExecutor {
         requireRoom(made, answer(state, Long.MAX_VALUE));
         runner.crashes().survived(kept.instance().id());
         try {
-            CommitResult result = parts.transactions()
-                    .commit(onTerms(command(pending, change, made, commit.isUndo(), commit.author()), commit)
-                            .awaiting(commit.confirmation()));
+            Command command = onTerms(command(pending, commit), commit)
+                    .with(instances.replacement(kept, made))
+                    .awaiting(commit.confirmation());
+            CommitResult result = parts.changes().make(request.apply(command)).result();
             kept = instances.find(made).orElseThrow();
             // If the transaction was made by an earlier attempt, the instance may be further already.
             return made.isIn(kept.record())
@@ -469,11 +584,7 @@ final class InstanceExecutor {
                 return awaitDecision(required);
             }
             if (e instanceof ConsentRequiredException refusal) {
-                throw new ProblemException(Problem.standard(
-                        "runtime",
-                        409,
-                        refusal.failure().message() + ": trimtab workflows retry "
-                                + kept.instance().id() + " --" + Consent.OPTION + " " + Consent.to(refusal.effects())));
+                throw lacksConsent(refusal);
             }
             if (e instanceof TargetLockedException) {
                 return sleep(now().plus(LOCK_POLL));
@@ -502,7 +613,9 @@ final class InstanceExecutor {
             return command.allowing(Consent.of(DestructiveEffect.Kind.values()))
                     .withLineages(Map.copyOf(Maps.transformValues(
                             command.lineages(),
-                            one -> one.isUndo() && !one.keepsDrift() ? one.keepingDrift(command.source()) : one)));
+                            one -> one.isUndo() && !one.is(Lineage.Mark.KEEPS_DRIFT)
+                                    ? one.keepingDrift(command.source())
+                                    : one)));
         }
         Command promised = commit.isVerified()
                 ? command.withLineages(Maps.toMap(
@@ -529,12 +642,10 @@ final class InstanceExecutor {
         }
     }
 
-    private Command command(
-            State.Pending pending,
-            Effect.Change change,
-            Instances.Encoded made,
-            boolean isUndo,
-            @Nullable Principal author) {
+    private Command command(State.Pending pending, StepFunction.Commit commit) {
+        Effect.Change change = commit.change();
+        boolean isUndo = commit.isUndo();
+        Principal author = commit.author();
         Principal principal = Objects.requireNonNullElse(author, workflow.principal());
         String comment = comment(change.comment());
         Command wanted = change.undone() == 0
@@ -549,20 +660,10 @@ final class InstanceExecutor {
                         .rollbacks()
                         .undoing(
                                 isUndo
-                                        ? new RollbackCommand(principal, change.undone(), comment, "", false)
+                                        ? new RollbackCommand(principal, change.undone(), new Terms(comment, "", false))
                                         : rollback(principal, change.undone(), comment),
                                 change.keepsNewer());
-        return new Command(
-                        wanted.principal(),
-                        wanted.operations(),
-                        comment,
-                        key(pending),
-                        wanted.expected(),
-                        false,
-                        instances.replacement(kept, made),
-                        isUndo ? Source.WORKFLOW_UNDO : wanted.source())
-                .undoing(wanted.undone())
-                .withLineages(wanted.lineages());
+        return wanted.on(new Terms(comment, key(pending), false)).from(isUndo ? Source.WORKFLOW_UNDO : wanted.source());
     }
 
     /** The id of the instance whose step has an idempotency key. */
@@ -588,7 +689,7 @@ final class InstanceExecutor {
                     index,
                     comment);
         }
-        return new RollbackCommand(workflow.principal(), index, comment, "", false);
+        return new RollbackCommand(workflow.principal(), index, new Terms(comment, "", false));
     }
 
     /** The idempotency key of a step. */

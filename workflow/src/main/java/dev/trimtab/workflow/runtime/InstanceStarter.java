@@ -116,9 +116,20 @@ public final class InstanceStarter {
         return start(
                 keyedId(principal, key),
                 access.forAuthor(principal, name),
-                Cause.by(principal.actor()).startedBy(principal, true).on(terms),
+                cause(key, principal).startedBy(principal, true).on(terms),
                 input,
                 null);
+    }
+
+    /** The deferred change of a step has the cause of that step, so that a loop of triggers is noticed. */
+    private Cause cause(String key, Principal author) {
+        return instances
+                .find(InstanceExecutor.instanceOf(key))
+                .map(Instances.Kept::instance)
+                .filter(instance -> author.method().equals(Workflow.METHOD)
+                        && author.subject().equals(Workflow.subject(instance.workflow())))
+                .map(Cause::of)
+                .orElseGet(() -> Cause.by(author.actor()));
     }
 
     private Instance start(String id, Workflow workflow, Cause cause, JsonNode input, Instance.@Nullable Pause pause) {

@@ -146,7 +146,8 @@ final class Triggers {
         return instances
                 .find(InstanceExecutor.instanceOf(key))
                 .map(Instances.Kept::instance)
-                .filter(instance -> Workflow.subject(instance.workflow()).equals(transaction.principal()))
+                .filter(instance -> Workflow.subject(instance.workflow()).equals(transaction.principal())
+                        || instance.cause().isOfStepOf(transaction.principal()))
                 .map(Cause::of)
                 .orElseGet(() -> Cause.by(transaction.author()));
     }

@@ -27,6 +27,9 @@ public record Workflow(Definition definition, boolean enabled, Set<String> group
 
     static final Path LIST = Path.parse("/system/workflows/workflow");
 
+    /** How a workflow is authenticated as a principal. */
+    static final String METHOD = "workflow";
+
     /** Names one version of a workflow. */
     record Id(String name, String version) {
         static Id of(Instance instance) {
@@ -57,7 +60,7 @@ public record Workflow(Definition definition, boolean enabled, Set<String> group
 
     /** Who makes its changes. */
     Principal principal() {
-        return new Principal(subject(name()), groups, "workflow").as(Source.WORKFLOW);
+        return new Principal(subject(name()), groups, METHOD).as(Source.WORKFLOW);
     }
 
     /** What the history calls a workflow. */

@@ -1,5 +1,6 @@
 package dev.trimtab.workflow.runtime;
 
+import dev.trimtab.changes.ChangeService;
 import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Operation;
@@ -34,6 +35,7 @@ public record WorkflowServices(
         ConfigStore store,
         Targets targets,
         TransactionService transactions,
+        ChangeService changes,
         ReadService reads,
         Predicate<TargetId> backends,
         InstantSource clock,

@@ -59,13 +59,13 @@ public record Bindings(TransactionService transactions, ReadService reads) {
                 .toList();
         try {
             transactions.commit(new Command(
-                    administrator,
-                    operations,
-                    "the account " + account + " was removed",
-                    "",
-                    Map.of(TargetId.SYSTEM, system.revision()),
-                    false,
-                    removal));
+                            administrator,
+                            operations,
+                            "the account " + account + " was removed",
+                            "",
+                            Map.of(TargetId.SYSTEM, system.revision()),
+                            false)
+                    .with(removal));
             return true;
         } catch (RecordChangedException _) {
             return false;

@@ -3,12 +3,11 @@ package dev.trimtab.api.feature;
 import dev.trimtab.access.ownership.OwnerSource;
 import dev.trimtab.api.platform.Advice;
 import dev.trimtab.api.platform.Faults;
-import dev.trimtab.api.platform.PastAlarms;
-import dev.trimtab.api.platform.StagedChanges;
 import dev.trimtab.api.platform.Suspensions;
 import dev.trimtab.api.platform.TemplateVersions;
 import dev.trimtab.api.rest.RestApi;
 import dev.trimtab.api.rest.RestExtension;
+import dev.trimtab.changes.DeferredChanges;
 import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.admission.StopValue;
 import dev.trimtab.core.authz.Principal;
@@ -21,6 +20,8 @@ import dev.trimtab.core.runtime.controller.Controller;
 import dev.trimtab.core.transaction.CommitObserver;
 import dev.trimtab.instruments.metrics.Samples;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.timeline.PastAlarms;
+import dev.trimtab.timeline.StagedChanges;
 import dev.trimtab.workflow.runtime.Library;
 import java.util.List;
 import java.util.Map;
@@ -139,6 +140,11 @@ public interface Feature extends RestExtension, AutoCloseable {
 
     /** At most one feature makes changes in waves. */
     default Optional<StagedChanges> stagedChanges() {
+        return Optional.empty();
+    }
+
+    /** At most one feature verifies and schedules changes. */
+    default Optional<DeferredChanges> deferredChanges() {
         return Optional.empty();
     }
 

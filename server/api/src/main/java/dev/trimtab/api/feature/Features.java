@@ -7,11 +7,10 @@ import dev.trimtab.api.platform.Advice;
 import dev.trimtab.api.platform.Faults;
 import dev.trimtab.api.platform.FeaturePorts;
 import dev.trimtab.api.platform.Infrastructure;
-import dev.trimtab.api.platform.PastAlarms;
 import dev.trimtab.api.platform.Platform;
-import dev.trimtab.api.platform.StagedChanges;
 import dev.trimtab.api.platform.Suspensions;
 import dev.trimtab.api.platform.TemplateVersions;
+import dev.trimtab.changes.DeferredChanges;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.port.alarm.AlarmSource;
 import dev.trimtab.core.port.key.RotatingKey;
@@ -19,6 +18,8 @@ import dev.trimtab.core.port.resume.UnfinishedWork;
 import dev.trimtab.core.runtime.CloseStack;
 import dev.trimtab.core.transaction.CommitPorts;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.timeline.PastAlarms;
+import dev.trimtab.timeline.StagedChanges;
 import dev.trimtab.workflow.runtime.Workflow;
 import java.util.ArrayList;
 import java.util.List;
@@ -131,6 +132,11 @@ public final class Features implements FeaturePorts, AutoCloseable {
     @Override
     public Optional<StagedChanges> stagedChanges() {
         return atMostOne(Feature::stagedChanges);
+    }
+
+    @Override
+    public Optional<DeferredChanges> deferredChanges() {
+        return atMostOne(Feature::deferredChanges);
     }
 
     @Override

@@ -22,21 +22,19 @@ record CommitActions(ConfirmedCommits commits, InstantSource clock) {
     }
 
     /**
-     * Confirms or cancels a commit, or sets its deadline anew.
+     * Confirms a commit, or sets its deadline anew.
      *
      * @param target null if the request names none
      */
     CommitResult decide(Principal principal, Commit commit, @Nullable TargetId target) {
         switch (commit.getActionCase()) {
             case CONFIRM -> commits.confirm(principal, commit.getId(), target);
-            case CANCEL -> {
-                return commits.cancel(principal, commit.getId(), target);
-            }
+
             case SET_ROLLBACK_DURATION -> {
                 Duration within = duration(commit.getSetRollbackDuration().getRollbackDuration());
                 commits.extend(principal, new Confirmation(commit.getId(), within), target);
             }
-            case COMMIT, ACTION_NOT_SET -> throw Extensions.malformed("the commit extension has no action");
+            case COMMIT, CANCEL, ACTION_NOT_SET -> throw Extensions.malformed("the commit extension has no action");
         }
         return new CommitResult(0, clock.instant(), Map.of());
     }

@@ -7,6 +7,8 @@ import com.google.rpc.BadRequest;
 import com.google.rpc.Code;
 import com.google.rpc.ErrorInfo;
 import com.google.rpc.RetryInfo;
+import dev.trimtab.changes.Deferral;
+import dev.trimtab.changes.Verdict;
 import dev.trimtab.codec.CodecException;
 import dev.trimtab.codec.UnsupportedValueException;
 import dev.trimtab.core.command.BlockedException;
@@ -75,6 +77,18 @@ final class GnmiFailures {
                     .addDetails(Any.pack(info(
                             "CONSENT_REQUIRED",
                             Map.of(Consent.OPTION, refusal.needed().toString()))));
+        } else if (thrown instanceof NotKeptException notKept) {
+            Verdict verdict = notKept.verdict();
+            status.setCode((verdict.stand() == Verdict.Stand.OPEN ? Code.DEADLINE_EXCEEDED : Code.ABORTED).getNumber())
+                    .addDetails(Any.pack(info(
+                            "VERDICT",
+                            Map.of(
+                                    Deferral.NAME,
+                                    verdict.id(),
+                                    "status",
+                                    verdict.status(),
+                                    "transaction",
+                                    Long.toString(verdict.transaction())))));
         } else if (thrown instanceof BlockedException blocked) {
             status.addDetails(
                     Any.pack(info("BLOCKED", Map.of("check", blocked.check().word()))));

@@ -1,5 +1,6 @@
 package dev.trimtab.api.gnmi;
 
+import dev.trimtab.changes.Verdicts;
 import dev.trimtab.core.runtime.Shares;
 import dev.trimtab.proto.gnmi.CapabilityRequest;
 import dev.trimtab.proto.gnmi.CapabilityResponse;
@@ -10,7 +11,6 @@ import dev.trimtab.proto.gnmi.SetResponse;
 import dev.trimtab.proto.gnmi.SubscribeRequest;
 import dev.trimtab.proto.gnmi.SubscribeResponse;
 import dev.trimtab.proto.gnmi.gNMIGrpc;
-import dev.trimtab.southbound.service.BackendResults;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.time.InstantSource;
@@ -21,16 +21,16 @@ final class GnmiService extends gNMIGrpc.gNMIImplBase {
     private final GetCall get;
     private final OwnersCall owners;
     private final SetCall set;
+    private final Verdicts verdicts;
     private final SubscribeCall.Services streams;
 
     GnmiService(GnmiServices services, GnmiSettings settings, InstantSource clock) {
         var requests = new Requests(settings.target(), services.models());
-        var answers = new BackendResults(services.backends(), services.reads(), services.transactions());
         this.capabilities = new CapabilitiesCall(services.models());
         this.get = new GetCall(requests, services.reads(), settings.messageBytesMax(), clock);
         this.owners = new OwnersCall(requests, services.ownership(), clock);
-        this.set = new SetCall(
-                requests, services, new SetOutcomes(services.models(), answers, settings.applyTimeout()), clock);
+        this.set = new SetCall(requests, services, settings.applyTimeout(), clock);
+        this.verdicts = services.changes().verdicts();
         this.streams = new SubscribeCall.Services(
                 requests,
                 services.reads(),
@@ -68,6 +68,7 @@ final class GnmiService extends gNMIGrpc.gNMIImplBase {
 
     @Override
     public StreamObserver<SubscribeRequest> subscribe(StreamObserver<SubscribeResponse> responses) {
-        return new SubscribeCall(streams, Caller.present(), (ServerCallStreamObserver<SubscribeResponse>) responses);
+        var observer = (ServerCallStreamObserver<SubscribeResponse>) responses;
+        return new VerdictCall(verdicts, streams, observer, new SubscribeCall(streams, Caller.present(), observer));
     }
 }

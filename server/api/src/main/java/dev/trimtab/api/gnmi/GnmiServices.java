@@ -3,13 +3,13 @@ package dev.trimtab.api.gnmi;
 import dev.trimtab.access.ownership.Ownership;
 import dev.trimtab.api.memory.RequestMemory;
 import dev.trimtab.api.platform.Platform;
+import dev.trimtab.changes.ChangeService;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.runtime.controller.Supervisor;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.instruments.Instruments;
 import dev.trimtab.queries.past.PastService;
-import dev.trimtab.southbound.control.Backends;
 
 /** The services that the gNMI edge asks. */
 record GnmiServices(
@@ -18,7 +18,7 @@ record GnmiServices(
         Ownership ownership,
         PastService past,
         TransactionService transactions,
-        Backends backends,
+        ChangeService changes,
         RequestMemory memory,
         Supervisor supervisor,
         Instruments instruments) {
@@ -29,7 +29,7 @@ record GnmiServices(
                 core.ownership(),
                 core.past(),
                 core.kernel().transactions(),
-                core.base().backends(),
+                core.changes(),
                 core.base().memory(),
                 core.base().supervisor(),
                 core.base().instruments());

@@ -1,11 +1,16 @@
 package dev.trimtab.api.gnmi;
 
+import dev.trimtab.changes.Answer;
+import dev.trimtab.changes.Change;
+import dev.trimtab.changes.ChangeService;
+import dev.trimtab.changes.Choices;
+import dev.trimtab.changes.How;
+import dev.trimtab.changes.Options;
+import dev.trimtab.changes.What;
 import dev.trimtab.codec.SetExtension;
 import dev.trimtab.core.authz.Principal;
-import dev.trimtab.core.authz.Source;
-import dev.trimtab.core.command.Command;
-import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Confirmation;
+import dev.trimtab.core.command.OperationsDigest;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.transaction.ClientArbitration;
 import dev.trimtab.core.transaction.TransactionService;
@@ -24,31 +29,38 @@ import dev.trimtab.proto.v1.SetOptions;
 import io.grpc.Context;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Set: one transaction. Source: gNMI 0.10, section 3.4.
  *
- * <p>The answer comes after the commit, or, where {@link SetOptions} ask for it, after the backend's answer.
+ * <p>The answer comes after the commit, or, where the request asks for it, after the backends' answers or the verdict of a deferred change.
  */
 final class SetCall {
     private final Requests requests;
     private final ReadService reads;
     private final TransactionService transactions;
+    private final ChangeService changes;
     private final CommitActions actions;
     private final SetOutcomes outcomes;
+    private final Duration applyTimeout;
 
-    SetCall(Requests requests, GnmiServices services, SetOutcomes outcomes, InstantSource clock) {
+    /** Without a time of its own, a Set that waits does so for {@code applyTimeout}. */
+    SetCall(Requests requests, GnmiServices services, Duration applyTimeout, InstantSource clock) {
         this.requests = requests;
         this.reads = services.reads();
         this.transactions = services.transactions();
         this.actions = new CommitActions(transactions.confirmedCommits(), clock);
-        this.outcomes = outcomes;
+        this.changes = services.changes();
+        this.outcomes = new SetOutcomes(services.models(), changes.verdicts());
+        this.applyTimeout = applyTimeout;
     }
 
     SetResponse answer(Principal principal, SetRequest request) {
@@ -59,72 +71,105 @@ final class SetCall {
         transactions.checkCount(SetOperations.count(request, wanted));
         var operations = new SetOperations(requests, reads, principal, request, wanted);
         Optional<Commit> commit = Extensions.one(extensions, ExtCase.COMMIT).map(Extension::getCommit);
-        Supplier<CommitResult> change = commit.isEmpty() || commit.get().hasCommit()
-                ? change(
-                        principal,
-                        operations,
-                        wanted,
-                        commit.map(CommitActions::confirmation).orElse(null))
-                : decision(principal, operations, wanted, commit.get());
-        CommitResult result = Extensions.one(extensions, ExtCase.MASTER_ARBITRATION)
-                .map(extension -> claim(extension.getMasterArbitration(), operations))
-                .map(claim -> transactions.arbitration().asMaster(principal, claim, wanted.getDryRun(), change))
-                .orElseGet(change);
-        if (wanted.getDryRun()) {
-            WarningTrailers.add(result.notices());
+        boolean isDecision = commit.isPresent() && !commit.get().hasCommit();
+        Change change = change(
+                principal,
+                operations,
+                wanted,
+                isDecision ? null : commit.map(CommitActions::confirmation).orElse(null));
+        Function<Supplier<Answer>, Answer> fence = fence(change, extensions, operations);
+        Answer made = isDecision ? decide(change, operations, commit.get(), fence) : make(change, operations, fence);
+        if (change.isDryRun() || made.deferral() != null || CallMetadata.given().imports()) {
+            WarningTrailers.add(made);
         }
-        SetResponse.Builder answer = answer(request).setTimestamp(Timestamps.nanos(result.time()));
-        if (options.isPresent() || !result.effects().isEmpty()) {
-            answer.addExtension(SetExtension.of(outcomes.of(principal, result, wanted)));
+        SetResponse.Builder answer =
+                answer(request).setTimestamp(Timestamps.nanos(made.result().time()));
+        if (options.isPresent()
+                || made.delivery() != null
+                || made.deferral() != null
+                || !made.result().effects().isEmpty()) {
+            answer.addExtension(SetExtension.of(outcomes.of(made)));
         }
         return answer.build();
     }
 
-    /** An empty request needs no target. */
-    private Supplier<CommitResult> change(
+    private Change change(
             Principal principal, SetOperations operations, SetOptions wanted, @Nullable Confirmation confirmation) {
         if (confirmation != null && operations.list().isEmpty()) {
             throw Extensions.malformed("a commit that is to be confirmed needs an operation");
         }
-        Map<TargetId, Revision> expected = CallMetadata.given()
-                .expected(wanted)
+        CallMetadata.Given given = CallMetadata.given();
+        Map<TargetId, Revision> expected = given.expected(wanted)
                 .map(revision -> Map.of(operations.onlyTarget("an expected revision"), revision))
                 .orElse(Map.of());
-        var command = new Command(
-                        CallMetadata.given().proposes(wanted) ? principal.as(Source.PROPOSAL) : principal,
-                        operations.list(),
-                        wanted.getComment(),
-                        wanted.getIdempotencyKey(),
-                        expected,
-                        wanted.getDryRun())
-                .withNoOverwrite(CallMetadata.given().forbidsOverwriting(wanted))
-                .allowing(CallMetadata.given().consent(wanted))
-                .awaiting(confirmation);
-        Supplier<CommitResult> commit = () -> transactions.commit(command, Context.current()::isCancelled);
-        if (operations.list().isEmpty()) {
-            return () -> {
-                operations.targets().forEach(target -> actions.commits().requireUnlocked(principal, target.id()));
-                return commit.get();
-            };
+        Choices choices = given.choices(wanted, confirmation);
+        How how = choices.how(() -> choices + " " + OperationsDigest.of(operations.list()));
+        Duration patience = given.patience();
+        if (patience == null && (wanted.getSynchronous() || choices.undoesIfRefused())) {
+            patience = applyTimeout(wanted);
         }
-        return () -> operations.targets().getFirst().explain(commit);
+        return new Change(
+                principal,
+                new What.Operations(operations.list(), expected, Map.of(), given.imports() ? _ -> true : null),
+                new Options(
+                        given.terms(wanted),
+                        how,
+                        wanted.getDryRun() ? null : patience,
+                        false,
+                        Context.current()::isCancelled));
     }
 
-    private Supplier<CommitResult> decision(
-            Principal principal, SetOperations operations, SetOptions wanted, Commit commit) {
-        if (!operations.list().isEmpty()
-                || wanted.getDryRun()
-                || CallMetadata.given().proposes(wanted)
-                || wanted.getUndoIfRefused()
-                || CallMetadata.given().forbidsOverwriting(wanted)
-                || CallMetadata.given().expected(wanted).isPresent()) {
-            throw Extensions.malformed(
-                    "a commit cannot be amended: a Set that confirms, cancels or extends one has no"
-                            + " operations, no dry run, no proposal, no undo, no check for overwriting and no expected revision");
+    private Duration applyTimeout(SetOptions options) {
+        try {
+            var given = options.getApplyTimeout();
+            return options.hasApplyTimeout() ? Duration.ofSeconds(given.getSeconds(), given.getNanos()) : applyTimeout;
+        } catch (ArithmeticException _) {
+            return applyTimeout;
+        }
+    }
+
+    /** Lets only the master of the target pass, if the request takes part in the arbitration. */
+    private Function<Supplier<Answer>, Answer> fence(
+            Change change, List<Extension> extensions, SetOperations operations) {
+        Optional<ClientArbitration.Claim> claim = Extensions.one(extensions, ExtCase.MASTER_ARBITRATION)
+                .map(extension -> claim(extension.getMasterArbitration(), operations));
+        return claim.isEmpty()
+                ? Supplier::get
+                : step -> transactions.arbitration().asMaster(change.principal(), claim.get(), change.isDryRun(), step);
+    }
+
+    /** An empty request needs no target. */
+    private Answer make(Change change, SetOperations operations, Function<Supplier<Answer>, Answer> fence) {
+        if (!operations.list().isEmpty()) {
+            return operations.targets().getFirst().explain(() -> changes.make(change, fence));
+        }
+        return changes.make(
+                change,
+                step -> fence.apply(() -> {
+                    operations
+                            .targets()
+                            .forEach(target -> actions.commits().requireUnlocked(change.principal(), target.id()));
+                    return step.get();
+                }));
+    }
+
+    private Answer decide(
+            Change change, SetOperations operations, Commit commit, Function<Supplier<Answer>, Answer> fence) {
+        if (!change.what().equals(new What.Operations(List.of(), Map.of()))
+                || change.isDryRun()
+                || change.terms().noOverwrite()
+                || !change.options().how().equals(How.AT_ONCE)) {
+            throw Extensions.malformed("a commit cannot be amended: a Set that confirms, cancels or extends one has no"
+                    + " operations, no dry run, no proposal, no undo, no check for overwriting and no expected revision,"
+                    + " and neither imports, verifies nor has a start time");
         }
         TargetId target =
                 operations.targets().stream().findFirst().map(RequestTarget::id).orElse(null);
-        return () -> actions.decide(principal, commit, target);
+        if (commit.hasCancel()) {
+            var cancellation = new What.Cancellation(commit.getId(), target);
+            return changes.make(new Change(change.principal(), cancellation, change.options()), fence);
+        }
+        return fence.apply(() -> new Answer(change, actions.decide(change.principal(), commit, target)));
     }
 
     private static ClientArbitration.Claim claim(MasterArbitration given, SetOperations operations) {

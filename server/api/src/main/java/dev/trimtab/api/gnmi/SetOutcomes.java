@@ -1,7 +1,10 @@
 package dev.trimtab.api.gnmi;
 
+import dev.trimtab.changes.Answer;
+import dev.trimtab.changes.Change;
+import dev.trimtab.changes.Verdict;
+import dev.trimtab.changes.Verdicts;
 import dev.trimtab.codec.GnmiPaths;
-import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.TargetResult;
@@ -11,10 +14,8 @@ import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
 import dev.trimtab.proto.gnmi.TypedValue;
 import dev.trimtab.proto.v1.Edit;
-import dev.trimtab.proto.v1.SetOptions;
 import dev.trimtab.proto.v1.SetOutcome;
 import dev.trimtab.proto.v1.TargetOutcome;
-import dev.trimtab.southbound.service.BackendResults;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -24,40 +25,43 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** What a Set with options is told beyond gNMI's own answer. */
-final class SetOutcomes {
-    private final Models models;
-    private final BackendResults backends;
-    private final Duration applyTimeout;
-
-    /** @param applyTimeout longest wait for backends where the request does not say */
-    SetOutcomes(Models models, BackendResults backends, Duration applyTimeout) {
-        this.models = models;
-        this.backends = backends;
-        this.applyTimeout = applyTimeout;
-    }
-
-    /** @throws dev.trimtab.engine.failure.FailureException with {@code Refused} or {@code OutcomeUnknown}, if it was to wait */
-    SetOutcome of(Principal principal, CommitResult result, SetOptions options) {
-        if (options.getDryRun()) {
+record SetOutcomes(Models models, Verdicts verdicts) {
+    /** Fails if the Set has waited, and its change was refused, was not kept, or has had no answer in time. */
+    SetOutcome of(Answer answer) {
+        CommitResult result = answer.result();
+        if (answer.change().isDryRun()) {
             return preview(result);
         }
-        boolean waits = (options.getSynchronous() || options.getUndoIfRefused()) && result.index() > 0;
-        List<TargetResult> answers =
-                waits ? await(result, wait(options), principal, options.getUndoIfRefused()) : List.of();
-        var outcome = begin(result).setTransaction(result.index());
-        if (options.getSynchronous() || options.getUndoIfRefused()) {
-            for (TargetResult lacking : backends.awaitUnchanged(principal, result, wait(options))) {
-                requireAnswers(
-                        new BackendResults.Awaited(List.of(lacking), lacking.status() != TargetResult.Status.PENDING),
-                        lacking.index());
-                outcome.addTargetsBuilder()
-                        .setTarget(lacking.target().value())
-                        .setRevision(lacking.revision().value())
-                        .setStatus(status(lacking));
-            }
+        if (answer.handedOver().isPresent()) {
+            return handedOver(answer.change(), answer.handedOver().get());
         }
-        addTargets(outcome, result, answers);
+        var outcome = begin(result).setTransaction(result.index());
+        Answer.Delivery delivery = answer.delivery();
+        if (delivery != null) {
+            requireAnswers(delivery, result.index());
+            delivery.unchanged()
+                    .forEach(lacking -> outcome.addTargetsBuilder()
+                            .setTarget(lacking.target().value())
+                            .setRevision(lacking.revision().value())
+                            .setStatus(status(lacking)));
+        }
+        addTargets(outcome, result, delivery == null ? List.of() : delivery.results());
         return outcome.build();
+    }
+
+    private SetOutcome handedOver(Change change, String id) {
+        WarningTrailers.name(id);
+        var outcome = SetOutcome.newBuilder().setRollout(id);
+        Duration patience = change.options().patience();
+        if (patience == null) {
+            return outcome.build();
+        }
+        Verdict verdict = verdicts.await(
+                change.principal(), id, patience, change.options().abandoned());
+        if (verdict.stand() != Verdict.Stand.KEPT) {
+            throw new NotKeptException(verdict);
+        }
+        return outcome.setTransaction(verdict.transaction()).build();
     }
 
     /** What a dry run and a commit both tell. */
@@ -78,30 +82,20 @@ final class SetOutcomes {
         return outcome;
     }
 
-    private List<TargetResult> await(CommitResult result, Duration wait, Principal principal, boolean undoesIfRefused) {
-        BackendResults.Awaited awaited = backends.await(result, wait, principal, undoesIfRefused);
-        requireAnswers(awaited, result.index());
-        return awaited.results();
-    }
-
-    private static void requireAnswers(BackendResults.Awaited awaited, long transaction) {
-        awaited.refusal().ifPresent(refused -> {
+    private static void requireAnswers(Answer.Delivery delivery, long transaction) {
+        delivery.refusal().ifPresent(refused -> {
             throw refused.asException();
         });
-        if (!awaited.isComplete()) {
+        if (!delivery.isComplete()) {
             throw new Failure.OutcomeUnknown(Long.toString(transaction)).asException();
         }
-    }
-
-    private Duration wait(SetOptions options) {
-        if (!options.hasApplyTimeout()) {
-            return applyTimeout;
-        }
-        try {
-            var wait = options.getApplyTimeout();
-            return Duration.ofSeconds(wait.getSeconds(), wait.getNanos());
-        } catch (ArithmeticException _) {
-            return applyTimeout;
+        delivery.earlierRefusal().ifPresent(refused -> {
+            throw refused.asException();
+        });
+        for (TargetResult lacking : delivery.unchanged()) {
+            if (lacking.status() == TargetResult.Status.PENDING) {
+                throw new Failure.OutcomeUnknown(Long.toString(lacking.index())).asException();
+            }
         }
     }
 

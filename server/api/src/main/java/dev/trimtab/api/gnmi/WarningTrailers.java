@@ -1,6 +1,8 @@
 package dev.trimtab.api.gnmi;
 
 import com.google.common.base.Ascii;
+import dev.trimtab.changes.Answer;
+import dev.trimtab.changes.Deferral;
 import dev.trimtab.core.command.Notices;
 import io.grpc.Context;
 import io.grpc.Contexts;
@@ -14,11 +16,14 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/** Sends the warnings of a call in its trailers: gNMI's messages have no place for them. */
+/** Sends the warnings of a call, and the id of its deferred change, in its trailers: gNMI's messages have no place for them. */
 final class WarningTrailers implements ServerInterceptor {
     /** Clients refuse metadata of more than 8 KiB. */
     private static final int WARNINGS_MAX = 5;
@@ -31,6 +36,14 @@ final class WarningTrailers implements ServerInterceptor {
     private static final Metadata.Key<String> WARNING =
             Metadata.Key.of("trimtab-warning", Metadata.ASCII_STRING_MARSHALLER);
     private static final Context.Key<Queue<String>> WARNINGS = Context.key("warnings");
+    private static final Metadata.Key<String> DEFERRED =
+            Metadata.Key.of("trimtab-" + Deferral.NAME, Metadata.ASCII_STRING_MARSHALLER);
+    private static final Context.Key<AtomicReference<@Nullable String>> ID = Context.key("id of the deferred change");
+
+    /** Names the change that goes on after the call that is being answered. */
+    static void name(String id) {
+        Objects.requireNonNull(ID.get(), "an RPC came past its interceptors").set(id);
+    }
 
     /** Adds lines of ASCII to the call that is being answered. */
     static void add(List<String> warnings) {
@@ -40,10 +53,13 @@ final class WarningTrailers implements ServerInterceptor {
                 .forEach(all::add);
     }
 
-    /** Adds the warnings of a dry run, and a line for each reason why values will not be in effect. */
-    static void add(Notices notices) {
-        List<String> lines = new ArrayList<>(notices.warnings());
-        notices.ineffective().stream()
+    /** Adds the warnings of a change, what its verification cannot see, and a line for each reason why values will not be in effect. */
+    static void add(Answer answer) {
+        List<String> lines = new ArrayList<>(answer.warnings());
+        Objects.requireNonNullElse(answer.deferral(), Deferral.NONE)
+                .unwatched()
+                .forEach(gap -> lines.add("not watched " + gap));
+        answer.result().notices().ineffective().stream()
                 .collect(Collectors.groupingBy(Notices.Ineffective::reason, LinkedHashMap::new, Collectors.toList()))
                 .forEach((reason, all) -> lines.add(reason + " Not in effect (" + all.size() + "): "
                         + all.stream()
@@ -63,13 +79,15 @@ final class WarningTrailers implements ServerInterceptor {
     public <Q, A> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
         Queue<String> warnings = new ConcurrentLinkedQueue<>();
+        var id = new AtomicReference<@Nullable String>();
         var warning = new ForwardingServerCall.SimpleForwardingServerCall<>(call) {
             @Override
             public void close(Status status, Metadata trailers) {
                 warnings.stream().limit(WARNINGS_MAX).forEach(line -> trailers.put(WARNING, line));
+                Optional.ofNullable(id.get()).ifPresent(text -> trailers.put(DEFERRED, text));
                 super.close(status, trailers);
             }
         };
-        return Contexts.interceptCall(Context.current().withValue(WARNINGS, warnings), warning, headers, next);
+        return Contexts.interceptCall(Context.current().withValues(WARNINGS, warnings, ID, id), warning, headers, next);
     }
 }

@@ -1,11 +1,14 @@
 package dev.trimtab.api.platform;
 
 import dev.trimtab.access.ownership.OwnerSource;
+import dev.trimtab.changes.DeferredChanges;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.port.alarm.AlarmSource;
 import dev.trimtab.core.port.key.RotatingKey;
 import dev.trimtab.core.port.resume.UnfinishedWork;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.timeline.PastAlarms;
+import dev.trimtab.timeline.StagedChanges;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,6 +37,8 @@ public interface FeaturePorts {
     Optional<PastAlarms> pastAlarms();
 
     Optional<StagedChanges> stagedChanges();
+
+    Optional<DeferredChanges> deferredChanges();
 
     List<RotatingKey> keys();
 

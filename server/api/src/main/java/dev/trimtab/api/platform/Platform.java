@@ -2,6 +2,8 @@ package dev.trimtab.api.platform;
 
 import dev.trimtab.access.ownership.Ownership;
 import dev.trimtab.api.rest.model.HealthPlaces;
+import dev.trimtab.changes.ChangeService;
+import dev.trimtab.changes.view.DeviceViews;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.ConfigStore;
@@ -31,6 +33,7 @@ public record Platform(
         PickService picks,
         ChangeSets changeSets,
         ChangeRequests changeRequests,
+        ChangeService changes,
         Events events,
         Workflows workflows,
         BackendService backendService) {
@@ -55,10 +58,14 @@ public record Platform(
         var history = new History(store, targets, base.models(), base.authorizer());
         var changeSets = new ChangeSets(store, transactions, reads, base.clock());
         var changeRequests = new ChangeRequests(kernel, changeSets, features::reviewers, base.audit());
+        var past = new PastService(store, base.models(), reads);
+        var changes = new ChangeService(
+                new DeviceViews(kernel, past, base.backends()), changeSets, changeRequests, features::deferredChanges);
         var ofWorkflows = new WorkflowServices(
                 store,
                 targets,
                 transactions,
+                changes,
                 reads,
                 base.backends()::drives,
                 base.clock(),
@@ -76,10 +83,11 @@ public record Platform(
                 new Ownership(kernel, features::owners),
                 actions,
                 history,
-                new PastService(store, base.models(), reads),
+                past,
                 new PickService(base.plugins()),
                 changeSets,
                 changeRequests,
+                changes,
                 new Events(
                         store,
                         history,

@@ -11,7 +11,6 @@ import dev.trimtab.api.rest.data.ModelWrites;
 import dev.trimtab.api.rest.data.PickResource;
 import dev.trimtab.api.rest.data.QuestionResource;
 import dev.trimtab.api.rest.data.ViolationResource;
-import dev.trimtab.api.rest.history.HistoryResource;
 import dev.trimtab.api.rest.http.ForPrincipal;
 import dev.trimtab.api.rest.identity.AccountResource;
 import dev.trimtab.api.rest.identity.AuditResource;
@@ -32,17 +31,21 @@ import dev.trimtab.api.rest.target.DeviceResource;
 import dev.trimtab.api.rest.target.DriftResource;
 import dev.trimtab.api.rest.target.ImportResource;
 import dev.trimtab.api.rest.target.SelectedBackendsResource;
+import dev.trimtab.api.rest.target.SelectedTargets;
+import dev.trimtab.api.rest.target.TakeoverResource;
 import dev.trimtab.api.rest.target.TargetResource;
 import dev.trimtab.api.rest.transaction.ApproverWarnings;
+import dev.trimtab.api.rest.transaction.ChangeCodec;
 import dev.trimtab.api.rest.transaction.ChangeRequestResource;
 import dev.trimtab.api.rest.transaction.ChangeSetResource;
-import dev.trimtab.api.rest.transaction.Changes;
+import dev.trimtab.api.rest.transaction.HistoryResource;
 import dev.trimtab.api.rest.transaction.PastResource;
 import dev.trimtab.api.rest.transaction.PendingCommitResource;
 import dev.trimtab.api.rest.transaction.TransactionResource;
 import dev.trimtab.api.rest.transaction.TransactionWrites;
 import dev.trimtab.api.rest.workflow.WorkflowInstanceResource;
 import dev.trimtab.api.rest.workflow.WorkflowResource;
+import dev.trimtab.changes.ChangeService;
 import dev.trimtab.contract.fleet.FleetApi;
 import dev.trimtab.contract.identity.IdentityApi;
 import dev.trimtab.contract.models.ModelsApi;
@@ -51,7 +54,6 @@ import dev.trimtab.contract.server.ServerApi;
 import dev.trimtab.contract.targets.TargetsApi;
 import dev.trimtab.contract.transactions.TransactionsApi;
 import dev.trimtab.contract.workflows.WorkflowsApi;
-import dev.trimtab.core.command.Consent;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.runtime.controller.Health;
 import dev.trimtab.core.runtime.controller.Supervisor;
@@ -69,7 +71,8 @@ final class CoreRoutes {
     private final Platform services;
     private final SessionResource session;
     private final Router routes;
-    private final Changes changes;
+    private final ChangeService changes;
+    private final ChangeCodec codec;
 
     CoreRoutes(RestApi api, Platform services, SessionResource session) {
         this.api = api;
@@ -77,6 +80,7 @@ final class CoreRoutes {
         this.session = session;
         this.routes = api.routes();
         this.changes = api.changes();
+        this.codec = api.codec();
     }
 
     void declared(ProviderResource provider) {
@@ -191,19 +195,20 @@ final class CoreRoutes {
         var device = new DeviceResource(api.configurations().devices());
         routes.answer(TargetsApi.GET_DEVICE, device::get);
         routes.answer(TargetsApi.LIST_DEVICE_VERSIONS, device::versions);
-        var drift = new DriftResource(services.backendService(), changes);
+        var drift = new DriftResource(services.backendService());
         routes.answer(TargetsApi.GET_DRIFT, drift::get);
         routes.answer(TargetsApi.CORRECT_DRIFT, drift::correct);
-        routes.handle(TargetsApi.ADOPT_DRIFT, drift::adopt);
-        var selected =
-                new SelectedBackendsResource(services.kernel().reads(), services.backendService(), drift, changes);
+        var targets = new SelectedTargets(services.kernel().reads(), services.backendService()::drives);
+        var takeovers = new TakeoverResource(changes, codec, targets);
+        routes.handle(TargetsApi.ADOPT_DRIFT, takeovers::adopt);
+        var selected = new SelectedBackendsResource(targets, services.backendService(), drift);
         routes.answer(TargetsApi.COMPARE_SELECTED, selected::compare);
         routes.answer(TargetsApi.CORRECT_SELECTED, selected::correct);
-        routes.answer(TargetsApi.ADOPT_SELECTED, selected::adopt);
-        routes.answer(TargetsApi.IMPORT_SELECTED, selected::importAll);
-        var imports = new ImportResource(services.backendService().imports(), changes);
+        routes.answer(TargetsApi.ADOPT_SELECTED, takeovers::adoptAll);
+        routes.answer(TargetsApi.IMPORT_SELECTED, takeovers::importAll);
+        var imports = new ImportResource(services.backendService().imports());
         routes.answer(TargetsApi.PREVIEW_IMPORT, imports::preview);
-        routes.handle(TargetsApi.IMPORT_CONFIGURATION, imports::commit);
+        routes.handle(TargetsApi.IMPORT_CONFIGURATION, takeovers::importOne);
         routes.answer(TargetsApi.GET_IMPORT_PROGRESS, imports::progress);
     }
 
@@ -234,7 +239,7 @@ final class CoreRoutes {
 
     private void transactions() {
         var transactions =
-                new TransactionResource(services.history(), services.kernel().reads(), api.json(), changes);
+                new TransactionResource(services.history(), services.kernel().reads(), api.json());
         routes.answer(TransactionsApi.LIST_TRANSACTIONS, transactions::list);
         routes.handle(
                 TransactionsApi.LIST_HISTORY,
@@ -243,22 +248,22 @@ final class CoreRoutes {
                                 services.history(),
                                 services.features(),
                                 api.json(),
-                                changes::sentences)::list);
-        routes.handle(TransactionsApi.COMMIT_TRANSACTION, new TransactionWrites(changes, services.changeSets())::post);
+                                codec.sentences())::list);
+        var writes = new TransactionWrites(changes, codec, services.kernel().transactions()::checkCount);
+        routes.handle(TransactionsApi.COMMIT_TRANSACTION, writes::post);
         routes.answer(TransactionsApi.GET_TRANSACTION, transactions::get);
-        routes.handle(TransactionsApi.ROLL_BACK_TRANSACTION, transactions::rollBack);
+        routes.handle(TransactionsApi.ROLL_BACK_TRANSACTION, writes::rollBack);
         var commits = new PendingCommitResource(
                 services.kernel().transactions().confirmedCommits(),
-                services.kernel().reads(),
-                changes);
+                services.kernel().reads());
         routes.answer(TransactionsApi.LIST_PENDING_COMMITS, commits::list);
         routes.handle(TransactionsApi.CONFIRM_COMMIT, commits::confirm);
-        routes.handle(TransactionsApi.CANCEL_COMMIT, commits::cancel);
+        routes.handle(TransactionsApi.CANCEL_COMMIT, writes::cancel);
         routes.answer(TransactionsApi.EXTEND_COMMIT, commits::extend);
         routes.handle(
                 TransactionsApi.MIGRATE_TARGETS,
                 new MigrationResource(
-                        services.kernel().reads(), services.kernel().transactions(), changes)::post);
+                        services.kernel().reads(), services.kernel().transactions(), changes, codec)::post);
         var past = new PastResource(
                 services.past(), services.kernel().reads(), api.configurations().devices());
         routes.answer(TransactionsApi.GET_DIFFERENCE, past::difference);
@@ -274,7 +279,12 @@ final class CoreRoutes {
     }
 
     private void changeSets() {
-        var sets = new ChangeSetResource(services.changeSets(), services.changeRequests(), changes, changes.wayBack());
+        var sets = new ChangeSetResource(
+                services.changeSets(),
+                services.changeRequests(),
+                changes,
+                codec,
+                services.kernel().transactions());
         routes.answer(ReviewsApi.LIST_CHANGE_SETS, sets::list);
         routes.answer(ReviewsApi.CREATE_CHANGE_SET, sets::create);
         routes.answer(ReviewsApi.GO_BACK, sets::goBack);
@@ -285,8 +295,7 @@ final class CoreRoutes {
         routes.answer(ReviewsApi.RESTORE_PLACE, sets::restore);
         routes.answer(ReviewsApi.REMOVE_OPERATION, sets::remove);
         routes.answer(ReviewsApi.REVIEW_CHANGE_SET, sets::review);
-        routes.handle(
-                ReviewsApi.COMMIT_CHANGE_SET, call -> sets.commit(call, call.param("id"), "", Consent.NONE, false));
+        routes.handle(ReviewsApi.COMMIT_CHANGE_SET, sets::commit);
         var warnings = new ApproverWarnings(
                 services.base().identities().people(), services.kernel().authorizer());
         var requests = new ChangeRequestResource(
@@ -321,7 +330,7 @@ final class CoreRoutes {
                 services.kernel().models(),
                 services.kernel().reads(),
                 new Hints(services.kernel().reads()));
-        var entries = new ModelEntryResource(services.kernel().models(), changes);
+        var entries = new ModelEntryResource(services.kernel().models(), changes, codec);
         routes.answer(ModelsApi.LIST_MODELS, models::list);
         routes.answer(ModelsApi.GET_MODEL, models::get);
         routes.handle(ModelsApi.ADD_MODEL, entries::put);
@@ -352,7 +361,7 @@ final class CoreRoutes {
                 services.base().identities().people(),
                 services.workflows(),
                 services.base().backends(),
-                new DriftResource(services.backendService(), changes));
+                new DriftResource(services.backendService()));
         routes.answer(ServerApi.GET_RESTORE_REPORT, restore::get);
         routes.answer(ServerApi.RESUME_AFTER_RESTORE, restore::resume);
         routes.answer(ServerApi.ACKNOWLEDGE_RESTORE, restore::acknowledge);

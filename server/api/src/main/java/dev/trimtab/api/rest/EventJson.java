@@ -1,17 +1,17 @@
 package dev.trimtab.api.rest;
 
-import static dev.trimtab.api.rest.http.Dtos.raw;
+import static dev.trimtab.contract.Dtos.raw;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.target.TargetResource;
 import dev.trimtab.api.rest.transaction.ChangeSetJson;
-import dev.trimtab.api.rest.transaction.TransactionJson;
 import dev.trimtab.api.rest.workflow.WorkflowJson;
 import dev.trimtab.contract.Wire;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.queries.event.Event;
+import dev.trimtab.timeline.edit.TransactionJson;
 import dev.trimtab.workflow.runtime.InstanceUpdates;
 import java.util.Optional;
 import java.util.OptionalLong;

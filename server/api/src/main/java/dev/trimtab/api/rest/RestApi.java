@@ -23,13 +23,14 @@ import dev.trimtab.api.rest.model.ApiDocuments;
 import dev.trimtab.api.rest.model.CommonApi;
 import dev.trimtab.api.rest.model.Hints;
 import dev.trimtab.api.rest.node.Configurations;
-import dev.trimtab.api.rest.node.DeviceViews;
 import dev.trimtab.api.rest.node.NodeUrls;
-import dev.trimtab.api.rest.transaction.Changes;
-import dev.trimtab.api.rest.transaction.EditSentences;
-import dev.trimtab.api.rest.transaction.TransactionJson;
-import dev.trimtab.api.rest.transaction.WayBack;
+import dev.trimtab.api.rest.transaction.ChangeCodec;
+import dev.trimtab.api.rest.transaction.PreviewJson;
+import dev.trimtab.changes.ChangeService;
+import dev.trimtab.changes.view.DeviceViews;
 import dev.trimtab.queries.list.ListService;
+import dev.trimtab.timeline.edit.EditSentences;
+import dev.trimtab.timeline.edit.TransactionJson;
 import io.javalin.http.Handler;
 import io.javalin.http.HandlerType;
 import java.util.HashMap;
@@ -42,7 +43,7 @@ public final class RestApi {
     private final Router routes;
     private final SessionResource session;
     private final TransactionJson json;
-    private final Changes changes;
+    private final ChangeCodec codec;
     private final Configurations configurations;
     private final ApiDocuments documents;
     private final ActionResource actions;
@@ -59,15 +60,18 @@ public final class RestApi {
         this.json = new TransactionJson(platform.base().backends(), platform.past());
         var devices = new DeviceViews(
                 platform.kernel(), platform.past(), platform.base().backends());
-        this.changes = new Changes(
-                platform.kernel(),
-                platform.changeRequests(),
-                platform.backendService(),
-                new WayBack(platform.kernel(), platform.past(), devices),
+        this.codec = new ChangeCodec(
+                settings,
                 json,
                 () -> new EditSentences(platform.kernel().targets(), hints::of),
-                settings);
-        this.configurations = new Configurations(platform.kernel(), platform.past(), platform.changeSets(), devices);
+                new PreviewJson(platform.backendService()),
+                platform.kernel().transactions().confirmedCommits());
+        this.configurations = new Configurations(
+                platform.kernel(),
+                platform.past(),
+                platform.changeSets(),
+                devices,
+                changes().versions());
         this.documents = new ApiDocuments(platform.kernel().models(), document);
         this.actions = new ActionResource(
                 platform.actions(), platform.kernel().reads(), platform.kernel().targets());
@@ -106,8 +110,8 @@ public final class RestApi {
     }
 
     ModelWrites writes(NodeUrls urls) {
-        var conditions = new Conditions(configurations, platform.past(), fingerprints, changes);
-        return new ModelWrites(configurations, urls, conditions, changes, settings, dialect);
+        var conditions = new Conditions(configurations, platform.past(), fingerprints, changes());
+        return new ModelWrites(configurations, urls, conditions, changes(), codec, dialect);
     }
 
     public RestSettings settings() {
@@ -134,8 +138,12 @@ public final class RestApi {
         return fingerprints;
     }
 
-    public Changes changes() {
-        return changes;
+    public ChangeService changes() {
+        return platform.changes();
+    }
+
+    public ChangeCodec codec() {
+        return codec;
     }
 
     public Configurations configurations() {

@@ -2,6 +2,7 @@ package dev.trimtab.api.gnmi;
 
 import dev.trimtab.access.identity.Credentials;
 import dev.trimtab.access.ownership.Ownership;
+import dev.trimtab.api.PlainChanges;
 import dev.trimtab.api.memory.RequestMemory;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Action;
@@ -106,13 +107,14 @@ final class GnmiFixture implements AutoCloseable {
         southbound.start(supervisor, transactions);
         var reads = new ReadService(
                 targets, authorizer, Audit.NONE, new ReadService.OnDemandState(_ -> {}, southbound.states()));
+        var kernel = new Kernel(store, models, targets, authorizer, transactions, reads, clock);
         var services = new GnmiServices(
                 models,
                 reads,
-                new Ownership(new Kernel(store, models, targets, authorizer, transactions, reads, clock), List::of),
+                new Ownership(kernel, List::of),
                 new PastService(store, models, reads),
                 transactions,
-                southbound,
+                PlainChanges.of(kernel, southbound),
                 memory,
                 supervisor,
                 new Instruments(TelemetrySettings.DEFAULT));

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.trimtab.api.rest.transaction.ImportFirst;
+import dev.trimtab.changes.ImportFirst;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.command.Command;

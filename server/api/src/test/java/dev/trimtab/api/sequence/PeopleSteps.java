@@ -7,6 +7,7 @@ import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.command.Confirmation;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.RollbackCommand;
+import dev.trimtab.core.command.Terms;
 import dev.trimtab.core.log.history.Transaction;
 import dev.trimtab.core.runtime.controller.ControllerStatus;
 import dev.trimtab.core.target.TargetSnapshot;
@@ -119,7 +120,7 @@ final class PeopleSteps implements Steps {
                     .kernel()
                     .transactions()
                     .rollbacks()
-                    .undoing(new RollbackCommand(World.ANN, index, "", "", false, kind)));
+                    .undoing(new RollbackCommand(World.ANN, index, Terms.NONE, kind)));
         }
     }
 

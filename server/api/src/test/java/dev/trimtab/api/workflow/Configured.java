@@ -3,7 +3,10 @@ package dev.trimtab.api.workflow;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.trimtab.access.identity.Account;
+import dev.trimtab.api.PlainChanges;
+import dev.trimtab.changes.ChangeService;
 import dev.trimtab.connections.CredentialSource;
+import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
@@ -28,6 +31,8 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
 import dev.trimtab.plugin.aether.v2_1.Aether21Plugin;
+import dev.trimtab.southbound.Southbound;
+import dev.trimtab.southbound.backend.Connector;
 import dev.trimtab.testing.Timeouts;
 import dev.trimtab.workflow.Effect;
 import dev.trimtab.workflow.runtime.Configurations;
@@ -91,6 +96,16 @@ final class Configured implements AutoCloseable {
         return new ReadService(targets, authorizer);
     }
 
+    /** Its delivery is never started, so the tests give the backends' answers themselves. */
+    private ChangeService changes() {
+        Connector none = (_, _, _) -> {
+            throw new IllegalStateException("no target of this test has a backend");
+        };
+        return PlainChanges.of(
+                new Kernel(store, models, targets, authorizer, transactions, reads(), Clock.systemUTC()),
+                new Southbound(store, targets, none, Clock.systemUTC(), "test"));
+    }
+
     /** An engine on this store, or on what stands in front of it. */
     Workflows engine(ConfigStore seen) {
         return new Workflows(
@@ -98,6 +113,7 @@ final class Configured implements AutoCloseable {
                         seen,
                         targets,
                         transactions,
+                        changes(),
                         reads(),
                         _ -> hasBackends,
                         () -> Instant.now().plus(ahead),

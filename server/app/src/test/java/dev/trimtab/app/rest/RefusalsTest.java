@@ -13,6 +13,7 @@ import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.core.runtime.controller.Controller;
 import dev.trimtab.core.runtime.controller.Periodic;
 import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.json.StrictJson;
 import io.javalin.http.HandlerType;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -689,7 +690,8 @@ final class RefusalsTest {
 
     @Test
     void textWithMoreValuesThanTheHeapHasRoomForIsRefused() {
-        byte[] many = ("[" + "0,".repeat(Math.toIntExact(Json.TOKENS_MAX)) + "0]").getBytes(StandardCharsets.US_ASCII);
+        byte[] many =
+                ("[" + "0,".repeat(Math.toIntExact(StrictJson.TOKENS_MAX)) + "0]").getBytes(StandardCharsets.US_ASCII);
 
         assertThatExceptionOfType(FailureException.class)
                 .isThrownBy(() -> Json.read(many))

@@ -185,7 +185,8 @@ public record Candidate(
         Map<TargetId, TargetChange> changes = new LinkedHashMap<>();
         parts.forEach((target, part) -> changes.put(
                 target,
-                part.change().with(command.lineageAt(target).with(command.consent(), unexamined.contains(target)))));
+                part.change()
+                        .with(command.lineageAt(target).with(command.terms().consent(), unexamined.contains(target)))));
         return changes;
     }
 

@@ -12,7 +12,7 @@ public record IdempotencyKey(String text, String digest) {
     public static final IdempotencyKey NONE = new IdempotencyKey("", "");
 
     public static IdempotencyKey of(Command command) {
-        return of(command.idempotencyKey(), command.operations());
+        return of(command.terms().idempotencyKey(), command.operations());
     }
 
     public static IdempotencyKey of(String text, List<Operation> operations) {
@@ -21,8 +21,10 @@ public record IdempotencyKey(String text, String digest) {
 
     /** The operations of a rollback depend on the moment, so its key stands for the transaction that it undoes. */
     public static IdempotencyKey of(RollbackCommand request) {
-        String text = request.idempotencyKey();
-        return text.isEmpty() || request.dryRun() ? NONE : new IdempotencyKey(text, "rollback " + request.index());
+        String text = request.terms().idempotencyKey();
+        return text.isEmpty() || request.terms().dryRun()
+                ? NONE
+                : new IdempotencyKey(text, "rollback " + request.index());
     }
 
     public boolean isNone() {

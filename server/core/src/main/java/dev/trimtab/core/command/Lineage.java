@@ -11,97 +11,69 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * How a change of one target came about, as far as its delivery depends on that. It is stored with the transaction. Source: ADR 130.
  *
- * @param undone the revision that an undo takes back; {@link Revision#NONE} if it names none, as a Git revert
+ * @param undo null unless it takes something back
  * @param importedFrom the backend that the values were read from, also for the undo of that; empty if unknown, and null for other changes
- * @param isTimed whether it was made as a confirmed commit
- * @param keepsDrift whether it is an undo that nobody has previewed. It leaves a value that somebody has set at the device since
- * @param isAutomatic whether nobody has asked for such an undo, so that it must not open a trunk
  * @param merged the leaf-lists in which it only adds and removes values, so that a device keeps its other ones. Source: ADR 153
  * @param consent the destructive effects that its request has allowed
- * @param isUnexamined whether no adapter has named its effects before the commit, so that delivery has to ask. Source: ADR 168
- * @param backTo the earlier revision that an undo of many transactions leads back to; null for other changes. Source: ADR 195
- * @param isVerified whether it is undone if its verification fails. Source: ADR 183
  */
 public record Lineage(
-        boolean isUndo,
-        Revision undone,
-        @Nullable String importedFrom,
-        boolean isTimed,
-        boolean keepsDrift,
-        boolean isAutomatic,
-        Set<Path> merged,
-        Consent consent,
-        boolean isUnexamined,
-        @Nullable Revision backTo,
-        boolean isVerified) {
-    public static final Lineage NONE = new Lineage(false, Revision.NONE, null, false, false, false, Set.of());
-    public static final Lineage UNDO = new Lineage(true, Revision.NONE, null, false, false, false, Set.of());
+        @Nullable Undo undo, @Nullable String importedFrom, Set<Mark> marks, Set<Path> merged, Consent consent) {
+    public static final Lineage NONE = of(null, null);
+    public static final Lineage UNDO = of(new Undo(Revision.NONE, null), null);
 
-    /** Creates the lineage of a change without consent. */
-    public Lineage(
-            boolean isUndo,
-            Revision undone,
-            @Nullable String importedFrom,
-            boolean isTimed,
-            boolean keepsDrift,
-            boolean isAutomatic,
-            Set<Path> merged) {
-        this(isUndo, undone, importedFrom, isTimed, keepsDrift, isAutomatic, merged, Consent.NONE, false, null, false);
+    /**
+     * What an undo takes back.
+     *
+     * @param revision {@link Revision#NONE} if it names none, as a Git revert
+     * @param backTo the earlier revision that an undo of many transactions leads back to; null for other undos. Source: ADR 195
+     */
+    public record Undo(Revision revision, @Nullable Revision backTo) {}
+
+    /** Something that holds for a change, with its word in the stored form. */
+    public enum Mark {
+        /** It was made as a confirmed commit. */
+        TIMED("timed"),
+        /** It is undone if its verification fails. Source: ADR 183. */
+        VERIFIED("verified"),
+        /** It is an undo that nobody has previewed. It leaves a value that somebody has set at the device since. */
+        KEEPS_DRIFT("keeps-drift"),
+        /** Nobody has asked for such an undo, so it must not open a trunk. */
+        AUTOMATIC("automatic"),
+        /** No adapter has named its effects before the commit, so delivery has to ask. Source: ADR 168. */
+        UNEXAMINED("unexamined");
+
+        private final String word;
+
+        Mark(String word) {
+            this.word = word;
+        }
+    }
+
+    public Lineage {
+        marks = Sets.immutableEnumSet(marks);
+    }
+
+    private static Lineage of(@Nullable Undo undo, @Nullable String importedFrom) {
+        return new Lineage(undo, importedFrom, Set.of(), Set.of(), Consent.NONE);
     }
 
     public static Lineage backTo(Revision revision) {
-        return new Lineage(
-                true, Revision.NONE, null, false, false, false, Set.of(), Consent.NONE, false, revision, false);
+        return of(new Undo(Revision.NONE, revision), null);
     }
 
     public static Lineage importFrom(String backend) {
-        return new Lineage(false, Revision.NONE, backend, false, false, false, Set.of());
+        return of(null, backend);
     }
 
     public static Lineage undoOf(TargetChange change) {
         Lineage undone = change.lineage();
-        return new Lineage(true, change.revision(), undone.importedFrom(), false, false, false, undone.merged());
-    }
-
-    /** Returns this lineage with more leaf-lists that are merged. */
-    public Lineage merging(Set<Path> lists) {
-        return merged.containsAll(lists)
-                ? this
-                : new Lineage(
-                        isUndo,
-                        undone,
-                        importedFrom,
-                        isTimed,
-                        keepsDrift,
-                        isAutomatic,
-                        Set.copyOf(Sets.union(merged, lists)),
-                        consent,
-                        isUnexamined,
-                        backTo,
-                        isVerified);
-    }
-
-    /** Returns this lineage as it is stored with a transaction. */
-    public Lineage with(Consent given, boolean unexamined) {
-        return given.equals(consent) && unexamined == isUnexamined
-                ? this
-                : new Lineage(
-                        isUndo,
-                        undone,
-                        importedFrom,
-                        isTimed,
-                        keepsDrift,
-                        isAutomatic,
-                        merged,
-                        given,
-                        unexamined,
-                        backTo,
-                        isVerified);
+        return of(new Undo(change.revision(), null), undone.importedFrom()).merging(undone.merged());
     }
 
     /** Releases before 0.6.0 stored none. Their default comments tell it. */
@@ -112,69 +84,76 @@ public record Lineage(
         return comment.startsWith("rollback of transaction ") ? UNDO : NONE;
     }
 
+    public boolean is(Mark mark) {
+        return marks.contains(mark);
+    }
+
+    public boolean isUndo() {
+        return undo != null;
+    }
+
+    /** The revision that an undo takes back; {@link Revision#NONE} if it names none, and for other changes. */
+    public Revision undone() {
+        return undo == null ? Revision.NONE : undo.revision();
+    }
+
+    public @Nullable Revision backTo() {
+        return undo == null ? null : undo.backTo();
+    }
+
     /** Whether the change is an import from a backend, or the undo of one. Earlier releases did not store the backend. */
     public boolean isImportAt(String backend) {
         return importedFrom != null && (importedFrom.isEmpty() || importedFrom.equals(backend));
     }
 
+    /** Returns this lineage with more leaf-lists that are merged. */
+    public Lineage merging(Set<Path> lists) {
+        return merged.containsAll(lists)
+                ? this
+                : new Lineage(undo, importedFrom, marks, Set.copyOf(Sets.union(merged, lists)), consent);
+    }
+
+    /** Returns this lineage as it is stored with a transaction. */
+    public Lineage with(Consent given, boolean unexamined) {
+        return (given.equals(consent) ? this : new Lineage(undo, importedFrom, marks, merged, given))
+                .with(Mark.UNEXAMINED, unexamined);
+    }
+
+    private Lineage with(Mark mark, boolean holds) {
+        if (is(mark) == holds) {
+            return this;
+        }
+        return new Lineage(undo, importedFrom, Sets.symmetricDifference(marks, Set.of(mark)), merged, consent);
+    }
+
     public Lineage keepingDrift(Source source) {
-        return new Lineage(
-                isUndo,
-                undone,
-                importedFrom,
-                isTimed,
-                true,
-                source.is(Source.Trait.AUTOMATIC),
-                merged,
-                Consent.NONE,
-                false,
-                backTo,
-                isVerified);
+        return with(Consent.NONE, false)
+                .with(Mark.KEEPS_DRIFT, true)
+                .with(Mark.AUTOMATIC, source.is(Source.Trait.AUTOMATIC));
     }
 
     /** Returns this lineage for a change that is undone unless it is confirmed. */
     public Lineage timed() {
-        return new Lineage(
-                isUndo,
-                undone,
-                importedFrom,
-                true,
-                keepsDrift,
-                isAutomatic,
-                merged,
-                Consent.NONE,
-                false,
-                backTo,
-                isVerified);
+        return with(Consent.NONE, false).with(Mark.TIMED, true);
     }
 
     /** Returns this lineage for a change that is undone if its verification fails. */
     public Lineage verified() {
-        return new Lineage(
-                isUndo,
-                undone,
-                importedFrom,
-                isTimed,
-                keepsDrift,
-                isAutomatic,
-                merged,
-                consent,
-                isUnexamined,
-                backTo,
-                true);
+        return with(Mark.VERIFIED, true);
     }
 
     /** The stored form. */
     public String text() {
-        return ((isUndo ? " undo=" + undone.value() : "")
+        Revision backTo = backTo();
+        return ((isUndo() ? " undo=" + undone().value() : "")
                         + (importedFrom == null ? "" : " import=" + importedFrom)
                         + (backTo == null ? "" : " back-to=" + backTo.value())
-                        + (isTimed ? " timed=true" : "")
-                        + (isVerified ? " verified=true" : "")
-                        + (keepsDrift ? " keeps-drift=true" : "")
-                        + (isAutomatic ? " automatic=true" : "")
+                        + text(Mark.TIMED)
+                        + text(Mark.VERIFIED)
+                        + text(Mark.KEEPS_DRIFT)
+                        + text(Mark.AUTOMATIC)
                         + (consent.isNone() ? "" : " allows=" + consent)
-                        + (isUnexamined ? " unexamined=true" : "")
+                        + text(Mark.UNEXAMINED)
                         + (merged.isEmpty()
                                 ? ""
                                 : merged.stream()
@@ -184,24 +163,29 @@ public record Lineage(
                 .strip();
     }
 
+    private String text(Mark mark) {
+        return is(mark) ? " " + mark.word + "=true" : "";
+    }
+
     public static Lineage parse(String text) {
         Map<String, String> words =
                 Splitter.on(' ').omitEmptyStrings().withKeyValueSeparator('=').split(text);
+        Revision undone = revision(words.get("undo"));
         return new Lineage(
-                words.containsKey("undo"),
-                new Revision(Long.parseLong(words.getOrDefault("undo", "0"))),
+                undone == null ? null : new Undo(undone, revision(words.get("back-to"))),
                 words.get("import"),
-                words.containsKey("timed"),
-                words.containsKey("keeps-drift"),
-                words.containsKey("automatic"),
+                Stream.of(Mark.values())
+                        .filter(mark -> words.containsKey(mark.word))
+                        .collect(Collectors.toSet()),
                 Splitter.on(',')
                         .omitEmptyStrings()
                         .splitToStream(words.getOrDefault("merged", ""))
                         .map(path -> Path.parse(URLDecoder.decode(path, StandardCharsets.UTF_8)))
                         .collect(Collectors.toUnmodifiableSet()),
-                Consent.parse(words.getOrDefault("allows", "")),
-                words.containsKey("unexamined"),
-                words.containsKey("back-to") ? new Revision(Long.parseLong(words.get("back-to"))) : null,
-                words.containsKey("verified"));
+                Consent.parse(words.getOrDefault("allows", "")));
+    }
+
+    private static @Nullable Revision revision(@Nullable String number) {
+        return number == null ? null : new Revision(Long.parseLong(number));
     }
 }

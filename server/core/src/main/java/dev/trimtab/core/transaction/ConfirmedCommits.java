@@ -20,6 +20,7 @@ import dev.trimtab.core.command.MistakesException;
 import dev.trimtab.core.command.RecordChangedException;
 import dev.trimtab.core.command.RollbackCommand;
 import dev.trimtab.core.command.TargetChange;
+import dev.trimtab.core.command.Terms;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.log.RecordChange;
@@ -285,7 +286,7 @@ public final class ConfirmedCommits {
                     : transactions
                             .rollbacks()
                             .rollBack(
-                                    new RollbackCommand(principal, failed.transaction(), "", "", false),
+                                    new RollbackCommand(principal, failed.transaction(), Terms.NONE),
                                     null,
                                     failed.cause() == PendingCommit.Cause.RESTORE,
                                     () -> false);

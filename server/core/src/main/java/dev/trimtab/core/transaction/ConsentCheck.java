@@ -57,7 +57,8 @@ final class ConsentCheck implements Examination {
             boolean needsBackends = effects.arePossibleAtBackends(command, part);
             if ((known == null && needsBackends)
                     || (!isExamined
-                            && !command.consent()
+                            && !command.terms()
+                                    .consent()
                                     .lackingFor(effects.ofFeatures(command, part))
                                     .isEmpty())) {
                 return Optional.empty();
@@ -76,14 +77,14 @@ final class ConsentCheck implements Examination {
     /** @throws ConsentRequiredException if the parts of a candidate have an effect that the command does not allow */
     void examine(Map<TargetId, Candidate.Part> parts) {
         List<DestructiveEffect> all = effects.of(command, parts, removals);
-        List<DestructiveEffect> lacking = command.consent().lackingFor(all).stream()
+        List<DestructiveEffect> lacking = command.terms().consent().lackingFor(all).stream()
                 .filter(one ->
                         !parts.containsKey(one.target()) || !effects.onlySuspends(command, parts.get(one.target())))
                 .toList();
         if (!lacking.isEmpty()) {
             throw new ConsentRequiredException(
                     effects.seenBy(command.principal(), lacking, Maps.transformValues(parts, Candidate.Part::change)),
-                    command.consent());
+                    command.terms().consent());
         }
         found = new Found(
                 Map.copyOf(

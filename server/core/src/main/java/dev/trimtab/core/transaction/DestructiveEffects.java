@@ -96,7 +96,7 @@ final class DestructiveEffects {
     private boolean promisesUndo(Command command, Candidate.Part part) {
         TargetId target = part.tree().target();
         Lineage lineage = command.lineageAt(target);
-        return (lineage.isTimed() || lineage.isVerified())
+        return (lineage.is(Lineage.Mark.TIMED) || lineage.is(Lineage.Mark.VERIFIED))
                 && part.migrated().isEmpty()
                 && !target.equals(TargetId.SYSTEM)
                 && !targets.backends(target).isEmpty();

@@ -8,6 +8,7 @@ import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.RollbackCommand;
 import dev.trimtab.core.command.TargetLockedException;
+import dev.trimtab.core.command.Terms;
 import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.log.Table;
 import dev.trimtab.core.log.TargetResult;
@@ -90,9 +91,10 @@ final class RefusalUndos {
                                 new RollbackCommand(
                                         author,
                                         index,
-                                        "a backend refused transaction " + index,
-                                        "undo-if-refused-" + index,
-                                        false,
+                                        new Terms(
+                                                "a backend refused transaction " + index,
+                                                "undo-if-refused-" + index,
+                                                false),
                                         Source.REFUSAL_UNDO),
                                 () -> false));
     }

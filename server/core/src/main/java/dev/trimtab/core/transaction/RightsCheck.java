@@ -93,7 +93,8 @@ record RightsCheck(Targets targets, Authorizer authorizer, int operationsMax) {
                     .filter(operation -> !(operation instanceof Operation.Require))
                     .count());
         }
-        if (command.comment().length() > COMMENT_MAX || command.idempotencyKey().length() > KEY_MAX) {
+        if (command.comment().length() > COMMENT_MAX
+                || command.terms().idempotencyKey().length() > KEY_MAX) {
             throw new Failure.Malformed(
                             Path.ROOT,
                             "a comment has at most " + COMMENT_MAX + " characters, an idempotency key " + KEY_MAX)

@@ -6,6 +6,7 @@ import dev.trimtab.core.command.Migrated;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.RollbackCommand;
 import dev.trimtab.core.command.TargetChange;
+import dev.trimtab.core.command.Terms;
 import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.ConfigStore;
@@ -169,16 +170,9 @@ final class Rollback {
 
     /** The command for the present configurations; it is a conflict if one of them changes before it is committed, and then made anew. */
     Command command(RollbackCommand request) {
-        String comment = request.comment().isEmpty() ? "rollback of transaction " + request.index() : request.comment();
-        return new Command(
-                        request.principal(),
-                        operations,
-                        comment,
-                        request.idempotencyKey(),
-                        expected,
-                        request.dryRun(),
-                        List.of(),
-                        request.source())
+        Terms terms = request.terms().orCommented("rollback of transaction " + request.index());
+        return new Command(request.principal(), operations, expected, terms)
+                .from(request.source())
                 .undoing(transaction.targets());
     }
 

@@ -9,6 +9,7 @@ import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Confirmation;
 import dev.trimtab.core.command.IdempotencyKey;
 import dev.trimtab.core.command.RollbackCommand;
+import dev.trimtab.core.command.Terms;
 import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.log.Erasure;
 import dev.trimtab.core.log.TargetResult;
@@ -64,7 +65,7 @@ public final class RollbackService {
      *     changed has changed since
      */
     public CommitResult rollBack(Principal principal, long index, String comment, boolean dryRun) {
-        return rollBack(new RollbackCommand(principal, index, comment, "", dryRun), () -> false);
+        return rollBack(new RollbackCommand(principal, index, new Terms(comment, "", dryRun)), () -> false);
     }
 
     /** Rolls a transaction back, and gives up as {@link TransactionService#commit(Command, BooleanSupplier)} does. */
@@ -108,7 +109,7 @@ public final class RollbackService {
             CommitResult result = transactions.commit(
                     undoing(request, keepsNewer).awaiting(confirmation), key, AuditEvent.Action.ROLLBACK, abandoned);
             Rollback.noteUndone(request.index(), result, store);
-            if (!request.dryRun()) {
+            if (!request.terms().dryRun()) {
                 transactions.confirmedCommits().undone(request.index());
             }
             return result;
@@ -146,9 +147,7 @@ public final class RollbackService {
         rollback.requireOwnChanges();
         rollback.protectRemovedTargets();
         rollback.guardAgainstErasure(store, erasure);
-        Command command = rights.orProposal(rollback.command(request))
-                .withNoOverwrite(request.noOverwrite())
-                .allowing(request.consent());
+        Command command = rights.orProposal(rollback.command(request));
         if (Maps.filterValues(transaction.targets(), change -> !change.isOnlyRendered()).keySet().stream()
                         .anyMatch(isGone)
                 || !rights.mayDoAll(command, Action.ROLLBACK)

@@ -278,7 +278,10 @@ public final class TransactionService implements AutoCloseable {
     /** The same for a command that leaves out some of the {@code requested} operations. Its idempotency key stands for all of them. */
     public CommitResult commit(Command command, List<Operation> requested, BooleanSupplier abandoned) {
         return commit(
-                command, IdempotencyKey.of(command.idempotencyKey(), requested), AuditEvent.Action.CHANGE, abandoned);
+                command,
+                IdempotencyKey.of(command.terms().idempotencyKey(), requested),
+                AuditEvent.Action.CHANGE,
+                abandoned);
     }
 
     CommitResult commit(Command command, IdempotencyKey key, AuditEvent.Action action, BooleanSupplier abandoned) {
@@ -288,12 +291,12 @@ public final class TransactionService implements AutoCloseable {
         long shown = shown();
         try {
             Command allowed = rights.orProposal(command).allowing(standingConsent(command.principal()));
-            if (allowed.noOverwrite() && !allowed.dryRun() && !isUsed(allowed.principal(), key)) {
+            if (allowed.terms().noOverwrite() && !allowed.dryRun() && !isUsed(allowed.principal(), key)) {
                 requireNoOverwrite(allowed.asDryRun(), abandoned);
             }
             CommitResult result = carryOut(allowed, rights.check(allowed), key, abandoned, stopwatch);
             result.requireNoDenialBut(Check.LOCK); // a dry run shows the difference also while one has to wait
-            if (allowed.noOverwrite() && allowed.dryRun()) {
+            if (allowed.terms().noOverwrite() && allowed.dryRun()) {
                 overwrites.require(allowed, result.targets()); // of what it shows, so that it confirms no guess
             }
             answered(observations, stopwatch, result.index() > shown ? result.index() : 0, null);

@@ -139,7 +139,7 @@ public final class ConcurrentWriters {
     /** What is definitely wrong with a command; nothing when it is committed. */
     private static Optional<Failure> send(
             TestServer server, String key, List<RecordChange> records, Operation... operations) {
-        var command = new Command(ADMIN, List.of(operations), "", key, Map.of(), false, records);
+        var command = new Command(ADMIN, List.of(operations), "", key, Map.of(), false).with(records);
         while (true) {
             try {
                 CommitResult result = server.service().commit(command);

@@ -40,13 +40,13 @@ final class RecordsInTransactionsTest {
     private CommitResult size(int size, RecordChange record) {
         return server.service()
                 .commit(new Command(
-                        TestServer.ADMIN,
-                        List.of(new Operation.Replace(ONE, Path.parse("/size"), OneTarget.json("" + size))),
-                        "",
-                        "",
-                        Map.of(),
-                        false,
-                        List.of(record)));
+                                TestServer.ADMIN,
+                                List.of(new Operation.Replace(ONE, Path.parse("/size"), OneTarget.json("" + size))),
+                                "",
+                                "",
+                                Map.of(),
+                                false)
+                        .with(List.of(record)));
     }
 
     private StoredRecord position() {

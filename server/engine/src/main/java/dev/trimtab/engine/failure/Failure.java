@@ -68,10 +68,13 @@ public sealed interface Failure {
         }
     }
 
-    /** The idempotency key stands for another change of the same principal, which led to {@code transaction}. */
+    /** The idempotency key stands for another change of the same principal, which led to {@code transaction}; 0 if it has started an instance. */
     record KeyReused(String key, long transaction) implements Failure {
         @Override
         public String message() {
+            if (transaction == 0) {
+                return "the idempotency key has started an instance with another workflow, version or input";
+            }
             return "the idempotency key '" + key + "' was used for another change, transaction " + transaction
                     + "; nothing was changed. Send this change with a new key";
         }

@@ -4,12 +4,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Query;
-import dev.trimtab.api.rest.http.WriteOptions;
-import dev.trimtab.api.rest.transaction.Changes;
+import dev.trimtab.api.rest.transaction.ChangeCodec;
+import dev.trimtab.changes.Answer;
+import dev.trimtab.changes.Change;
+import dev.trimtab.changes.ChangeService;
+import dev.trimtab.changes.Options;
+import dev.trimtab.changes.What;
 import dev.trimtab.contract.onboarding.DeviceListDto;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Action;
-import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.target.catalog.TargetOperations;
 import dev.trimtab.engine.failure.Failure;
@@ -24,28 +27,30 @@ import java.util.Map;
 import java.util.Objects;
 
 /** {@code POST /api/v1/target-imports}: the body is a table of devices, and becomes one transaction. */
-public record TargetImportResource(Kernel kernel, Changes changes) {
+public record TargetImportResource(Kernel kernel, ChangeService changes, ChangeCodec codec) {
     private static final int BYTES_MAX = 32 << 20;
 
     private static final int STAGES_MAX = 3;
 
     public void post(Call<?> call) {
-        WriteOptions given = changes.options(call);
+        Options given = codec.options(call);
         VisibleTarget system = system(call);
         DeviceTable table = table(call, system, false);
         table.requireDevices();
         String comment = call.query().text("name") == null ? "targets from a file" : "add a target";
-        WriteOptions write = given.comment().isEmpty() ? given.commented(comment) : given;
+        Options write = given.orCommented(comment);
         var plan = new TargetImportPlan(table);
         plan.compareWith(system);
         plan.requireModels();
-        CommitResult result = null;
+        Answer result = null;
         // The server checks in stages. The rows without faults are tried again, so that one run names all faults.
         for (int stage = 0; result == null && stage < STAGES_MAX; stage++) {
-            var request = new Changes.Request(
-                    call.principal(), List.of(plan.operation()), Map.of(TargetId.SYSTEM, system.revision()), write);
+            var request = new Change(
+                    call.principal(),
+                    new What.Operations(List.of(plan.operation()), Map.of(TargetId.SYSTEM, system.revision())),
+                    write);
             try {
-                result = changes.commit(table.faults().isEmpty() ? request : request.dryRun());
+                result = changes.make(table.faults().isEmpty() ? request : request.asDryRun());
             } catch (FailureException e) {
                 if (!(e.failure() instanceof Failure.Invalid invalid && plan.locate(invalid.violations()))) {
                     requireNoFaults(table);
@@ -54,7 +59,7 @@ public record TargetImportResource(Kernel kernel, Changes changes) {
             }
         }
         requireNoFaults(table);
-        Changes.send(call.ctx(), plan.summary(changes.answerOf(call, Objects.requireNonNull(result), write, false)));
+        ChangeCodec.send(call.ctx(), plan.summary(codec.created(call.ctx(), Objects.requireNonNull(result), false)));
     }
 
     public DeviceListDto preview(Call<?> call) {

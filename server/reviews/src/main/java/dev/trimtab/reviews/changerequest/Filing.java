@@ -5,9 +5,9 @@ import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.Source.Trait;
 import dev.trimtab.core.command.Command;
-import dev.trimtab.core.command.Consent;
 import dev.trimtab.core.command.Objection;
 import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.command.Terms;
 import dev.trimtab.core.log.StoredRecord;
 import dev.trimtab.core.log.history.ReverseHistory;
 import dev.trimtab.core.log.history.Transaction;
@@ -40,13 +40,6 @@ public final class Filing {
     private final Kernel kernel;
     private final ChangeSets changeSets;
     private final RequestStore requests;
-
-    /** The options of its author that a request keeps for its commit. */
-    private record Terms(Consent consent, boolean noOverwrite) {
-        static Terms of(Command command) {
-            return new Terms(command.consent(), command.noOverwrite());
-        }
-    }
 
     Filing(Kernel kernel, ChangeSets changeSets, RequestStore requests) {
         this.kernel = kernel;
@@ -82,8 +75,8 @@ public final class Filing {
     }
 
     /** Asks for the approval of what a change set changes now. An open request for the same difference is returned in place of a new one. */
-    public View request(Principal author, String changeSet, String comment, Consent consent, boolean noOverwrite) {
-        return request(author, changeSet, comment, new Terms(consent, noOverwrite), false);
+    public View request(Principal author, String changeSet, Terms terms) {
+        return request(author, changeSet, terms, false);
     }
 
     /** Asks for the approval of a command. It is kept as a change set, unless that would make another difference, or is too large. */
@@ -97,7 +90,7 @@ public final class Filing {
                         needed,
                         null,
                         null,
-                        Terms.of(command)))
+                        command.terms()))
                 .map(stored -> new View(stored.request(), stored.status(), false, true))
                 .orElseGet(() -> requestAsChangeSet(command));
     }
@@ -128,7 +121,7 @@ public final class Filing {
     }
 
     private boolean isSameAsPlain(Command command, Referral undo) {
-        if (command.undone().values().stream()
+        if (command.provenance().undone().values().stream()
                 .anyMatch(change -> !change.sharesBefore().isEmpty())) {
             return false;
         }
@@ -153,7 +146,7 @@ public final class Filing {
             if (command.is(Trait.UNDO)) {
                 kernel.transactions().commit(command.asDryRun()); // fails if an erasure has missed the change set
             }
-            View view = request(author, id, comment, Terms.of(command), true);
+            View view = request(author, id, command.terms(), true);
             Draft draft = view.request().draft();
             isUsed = draft != null && draft.id().equals(id);
             return view;
@@ -164,7 +157,8 @@ public final class Filing {
         }
     }
 
-    private View request(Principal author, String changeSet, String comment, Terms terms, boolean isTemporary) {
+    private View request(Principal author, String changeSet, Terms terms, boolean isTemporary) {
+        String comment = terms.comment();
         ChangeRequests.checkComment(comment);
         // The version comes first: after an edit in between, the request is outdated.
         long version = changeSets
@@ -177,10 +171,9 @@ public final class Filing {
         }
         String why = comment.isEmpty() ? review.set().title() : comment;
         var draft = new Draft(changeSet, version, isTemporary);
-        Command command = new Command(author, review.set().operations(), why, "", Map.of(), true)
+        Command command = new Command(author, review.set().operations(), Map.of(), terms.commented(why))
                 .withLineages(review.set().lineages())
-                .withNoOverwrite(terms.noOverwrite())
-                .allowing(terms.consent());
+                .asDryRun();
         List<Objection> objections = kernel.transactions().commit(command).objections();
         Stored stored = propose(command, objections, draft)
                 .or(() -> Referral.among(objections)
@@ -221,11 +214,11 @@ public final class Filing {
                         Referral.among(objections).orElse(null),
                         draft,
                         new Proposal(undoneBy(command), ""),
-                        Terms.of(command)));
+                        command.terms()));
     }
 
     private long undoneBy(Command command) {
-        return command.undone().entrySet().stream()
+        return command.provenance().undone().entrySet().stream()
                 .findFirst()
                 .flatMap(one -> ReverseHistory.find(
                         kernel.store(), one.getKey(), one.getValue().revision().value()))
@@ -234,7 +227,7 @@ public final class Filing {
     }
 
     Stored file(Principal author, String comment, Referral needed, @Nullable Draft draft) {
-        return file(author, comment, needed.difference(), needed, draft, null, new Terms(Consent.NONE, false));
+        return file(author, comment, needed.difference(), needed, draft, null, Terms.NONE);
     }
 
     private synchronized Stored file(

@@ -138,10 +138,15 @@ public final class Proposals implements AdmissionCheck {
         return isCommit(write.command()) ? admit(write) : Verdict.ALLOW;
     }
 
+    /** The refusal of a proposal that is to be a confirmed commit. */
+    public static FailureException timerRefusal() {
+        return ChangeRequests.precondition(
+                "a change request cannot have a rollback timer. The user who commits it can start one");
+    }
+
     private Verdict divert(Write write) {
         if (write.command().confirmation() != null) {
-            throw ChangeRequests.precondition(
-                    "a change request cannot have a rollback timer. The user who commits it can start one");
+            throw timerRefusal();
         }
         write.parts().forEach((target, part) -> requireNoHiddenDelete(write.command(), target, part.change()));
         Difference difference = Difference.ofProposal(write, kernel.authorizer());

@@ -5,6 +5,7 @@ import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.MistakesException;
 import dev.trimtab.core.command.RecordChangedException;
+import dev.trimtab.core.command.Terms;
 import dev.trimtab.core.log.RecordChange;
 import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.engine.failure.Failure;
@@ -17,21 +18,22 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 
 /** Makes a transaction of a change set, which removes it. */
 record ChangeSetCommits(Drafts drafts, Reviews reviews, TransactionService transactions) {
     /** @param present finds the change set anew for each attempt */
-    CommitResult commit(
+    <T> T commit(
             Principal owner,
             String id,
             Supplier<Optional<Draft>> present,
             Commit commit,
-            UnaryOperator<CommitResult> confirm) {
+            Function<CommitResult, T> confirm) {
         if (present.get().isEmpty()) {
-            return confirm.apply(
-                    transactions.earlier(owner, commit.idempotencyKey()).orElseThrow(() -> ChangeSets.notFound(id)));
+            return confirm.apply(transactions
+                    .earlier(owner, commit.terms().idempotencyKey())
+                    .orElseThrow(() -> ChangeSets.notFound(id)));
         }
         for (int i = 0; i < ChangeSets.ATTEMPTS; i++) {
             Draft draft = present.get().orElseThrow(() -> ChangeSets.notFound(id));
@@ -58,7 +60,7 @@ record ChangeSetCommits(Drafts drafts, Reviews reviews, TransactionService trans
         throw ChangeSets.busy();
     }
 
-    private CommitResult confirmed(Draft draft, CommitResult result, UnaryOperator<CommitResult> confirm) {
+    private <T> T confirmed(Draft draft, CommitResult result, Function<CommitResult, T> confirm) {
         try {
             return confirm.apply(result);
         } catch (FailureException e) {
@@ -82,17 +84,10 @@ record ChangeSetCommits(Drafts drafts, Reviews reviews, TransactionService trans
                                     review.preview().bases().get(target))
                             .ifPresent(base -> expected.put(target, base.revision())));
         }
-        return new Command(
-                        owner,
-                        draft.set().operations(),
-                        commit.comment().isEmpty() ? draft.set().title() : commit.comment(),
-                        commit.idempotencyKey(),
-                        expected,
-                        commit.dryRun(),
-                        commit.dryRun() ? List.of() : List.of(RecordChange.remove(draft.record())))
+        Terms terms = commit.terms().orCommented(draft.set().title());
+        return new Command(owner, draft.set().operations(), expected, terms)
+                .with(terms.dryRun() ? List.of() : List.of(RecordChange.remove(draft.record())))
                 .withLineages(draft.set().lineages())
-                .withNoOverwrite(commit.noOverwrite())
-                .allowing(commit.consent())
                 .awaiting(commit.confirmation());
     }
 }

@@ -5,11 +5,11 @@ import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Confirmation;
-import dev.trimtab.core.command.Consent;
 import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.MistakesException;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.Preview;
+import dev.trimtab.core.command.Terms;
 import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.log.RecordChange;
 import dev.trimtab.core.log.StoredRecord;
@@ -34,6 +34,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -323,23 +324,11 @@ public final class ChangeSets {
     /**
      * How a change set is committed.
      *
-     * @param comment why; the title of the change set where it is empty
+     * @param terms without a comment, the change set's title is the comment
      * @param force whether to overwrite what others have changed meanwhile
      * @param abandoned as {@link TransactionService#commit(Command, BooleanSupplier)} has it
      */
-    public record Commit(
-            String comment,
-            String idempotencyKey,
-            boolean dryRun,
-            boolean force,
-            BooleanSupplier abandoned,
-            @Nullable Confirmation confirmation,
-            boolean noOverwrite,
-            Consent consent) {
-        public Commit(String comment, String idempotencyKey, boolean dryRun, boolean force, BooleanSupplier abandoned) {
-            this(comment, idempotencyKey, dryRun, force, abandoned, null, false, Consent.NONE);
-        }
-    }
+    public record Commit(Terms terms, @Nullable Confirmation confirmation, boolean force, BooleanSupplier abandoned) {}
 
     /**
      * Commits a change set as one transaction, which removes it. Where it is gone, the same idempotency key gets the same result again.
@@ -356,7 +345,7 @@ public final class ChangeSets {
      *
      * @param confirm gives the result, or throws {@code Refused}; if the transaction is undone by then, the change set is there again
      */
-    public CommitResult commit(Principal owner, String id, Commit commit, UnaryOperator<CommitResult> confirm) {
+    public <T> T commit(Principal owner, String id, Commit commit, Function<CommitResult, T> confirm) {
         return commits.commit(owner, id, () -> draftIfAny(owner, id), commit, confirm);
     }
 }

@@ -14,6 +14,7 @@ import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Mistake;
 import dev.trimtab.core.command.MistakesException;
 import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.command.Terms;
 import dev.trimtab.core.port.plugin.Plugins;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.transaction.TestModels;
@@ -45,7 +46,7 @@ final class ChangeSetsTest {
     /** May change lamps only, and does not see what is secret. */
     private static final Principal BOB = new Principal("bob", Set.of(), "password");
 
-    private static final ChangeSets.Commit COMMIT = new ChangeSets.Commit("", "", false, false, () -> false);
+    private static final ChangeSets.Commit COMMIT = new ChangeSets.Commit(Terms.NONE, null, false, () -> false);
 
     private TestServer server;
     private ChangeSets sets;
@@ -345,7 +346,8 @@ final class ChangeSetsTest {
                                 null,
                                 "{\"m:name\":\"b\",\"m:watts\":2}",
                                 "{\"m:name\":\"b\",\"m:watts\":1}"));
-        CommitResult forced = sets.commit(ANN, id, new ChangeSets.Commit("mine", "", false, true, () -> false));
+        CommitResult forced =
+                sets.commit(ANN, id, new ChangeSets.Commit(new Terms("mine", "", false), null, true, () -> false));
         assertThat(forced.index()).isPositive();
         assertThat(present("/lamp[name=a]/colour")).isEqualTo("blue");
         assertThat(present("/lamp[name=a]/secret")).isEqualTo("z");
@@ -390,7 +392,8 @@ final class ChangeSetsTest {
     void dryRunKeepsTheChangeSet() {
         String id = begin(ANN, update("/lamp[name=a]/watts", "1"));
 
-        CommitResult result = sets.commit(ANN, id, new ChangeSets.Commit("", "", true, false, () -> false));
+        CommitResult result =
+                sets.commit(ANN, id, new ChangeSets.Commit(new Terms("", "", true), null, false, () -> false));
 
         assertThat(result.index()).isZero();
         assertThat(result.targets()).containsOnlyKeys(HOUSE);
@@ -500,7 +503,7 @@ final class ChangeSetsTest {
     @Test
     void repeatedCommitWithItsIdempotencyKeyGetsTheFirstOnesResult() {
         String id = begin(ANN, update("/lamp[name=a]/watts", "11"));
-        var commit = new ChangeSets.Commit("", "key-1", false, false, () -> false);
+        var commit = new ChangeSets.Commit(new Terms("", "key-1", false), null, false, () -> false);
         CommitResult first = sets.commit(ANN, id, commit);
 
         assertThat(sets.commit(ANN, id, commit).index()).isEqualTo(first.index());

@@ -3,6 +3,7 @@ package dev.trimtab.southbound.driver;
 import dev.trimtab.core.command.Consent;
 import dev.trimtab.core.command.ConsentRequiredException;
 import dev.trimtab.core.command.DestructiveEffect;
+import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.target.catalog.TargetCatalog;
 import dev.trimtab.engine.json.JsonWriter;
@@ -162,7 +163,7 @@ final class ConsentGate {
     private boolean isUndecided(LoggedChange change) {
         boolean isFirst =
                 context.sent().confirmed().isEmpty() && !change.lineage().isUndo();
-        return (isFirst || change.lineage().isUnexamined())
+        return (isFirst || change.lineage().is(Lineage.Mark.UNEXAMINED))
                 && !change.isImportAt(context.id())
                 && change.transaction()
                         > context.records()

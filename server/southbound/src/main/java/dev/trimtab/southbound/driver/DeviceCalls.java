@@ -2,6 +2,7 @@ package dev.trimtab.southbound.driver;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.model.Path;
@@ -347,7 +348,7 @@ public record DeviceCalls(DeliveryState state, ChangeSender sender, long term) {
     /** The device no longer has the hashes that it showed for a commit which it has rolled back. */
     private void forgetRolledBackHashes(Attempt attempt) {
         List<DeviceMemory.Fact> outdated = attempt.changes().stream()
-                .filter(change -> change.lineage().isTimed()
+                .filter(change -> change.lineage().is(Lineage.Mark.TIMED)
                         && change.revision().compareTo(attempt.to().revision()) < 0)
                 .flatMap(change -> change.edits().stream())
                 .flatMap(edit -> state.memory().within(edit.path()).stream())

@@ -6,6 +6,7 @@ import com.google.common.collect.Maps;
 import dev.trimtab.connections.proxy.Neighbours;
 import dev.trimtab.core.command.Consent;
 import dev.trimtab.core.command.DestructiveEffect;
+import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.target.TargetSnapshot;
@@ -258,11 +259,11 @@ public final class DeviceDriver implements Driver {
     /** Returns the changes that the server has promised to undo automatically, unless their authors have accepted an incomplete undo. */
     private Stream<LoggedChange> promised(Attempt attempt) {
         return attempt.changes().stream()
-                .filter(change -> change.lineage().isTimed()
+                .filter(change -> change.lineage().is(Lineage.Mark.TIMED)
                         ? attempt.timer() == null
                                 && change.revision().equals(attempt.to().revision())
                                 && !isFinal(attempt.goal())
-                        : change.lineage().isVerified()
+                        : change.lineage().is(Lineage.Mark.VERIFIED)
                                 && attempt.changes().stream()
                                         .noneMatch(
                                                 undo -> undo.lineage().undone().equals(change.revision())))

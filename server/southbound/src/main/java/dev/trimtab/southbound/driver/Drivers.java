@@ -147,7 +147,7 @@ public final class Drivers implements AutoCloseable {
             return backend.session() != 0
                             && !isAdapter()
                             && get() instanceof DeviceDriver
-                            && (!change.lineage().isTimed() || !backend.usesTimer())
+                            && (!change.lineage().is(Lineage.Mark.TIMED) || !backend.usesTimer())
                     ? new DevicePreview(device.planner(), change, present).unrestorable()
                     : List.of();
         } catch (BackendRefusedException | BackendUnavailableException _) {

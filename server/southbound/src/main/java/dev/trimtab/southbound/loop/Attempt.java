@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.loop;
 
+import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.southbound.plan.DeliveryPlan;
@@ -63,7 +64,7 @@ public record Attempt(
     /** Whether one of the changes was a confirmed commit, and no later one undoes it. */
     boolean hasTimedChange() {
         return changes.stream()
-                .anyMatch(change -> change.lineage().isTimed()
+                .anyMatch(change -> change.lineage().is(Lineage.Mark.TIMED)
                         && changes.stream()
                                 .noneMatch(undo -> undo.lineage().undone().equals(change.revision())));
     }

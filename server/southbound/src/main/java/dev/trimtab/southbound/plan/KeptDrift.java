@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.plan;
 
+import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.PathResolver;
@@ -36,7 +37,7 @@ record KeptDrift(DeliveryState state, Route route, Set<Path> restoredOrders, Dev
         List<Node> kept = new ArrayList<>();
         for (LoggedChange change : changes) {
             kept.removeIf(node -> change.edits().stream().anyMatch(edit -> Nodes.overlap(edit.path(), node.path())));
-            if (change.lineage().keepsDrift() && !state.policy().isExclusive()) {
+            if (change.lineage().is(Lineage.Mark.KEEPS_DRIFT) && !state.policy().isExclusive()) {
                 kept.addAll(atUndo(change));
             }
         }

@@ -81,7 +81,7 @@ public final class BackendEffects implements EffectSource {
                 .filter(backend ->
                         lineage.isUndo() || !lineage.isImportAt(backend.id().name())) // the backend has that already
                 .flatMap(backend -> Stream.concat(
-                        ask(backend, before, after, lineage.isUndo(), lineage.isTimed()).stream(),
+                        ask(backend, before, after, lineage.isUndo(), lineage.is(Lineage.Mark.TIMED)).stream(),
                         KnownDrift.of(backend).stream()
                                 .flatMap(drift -> drift.overwrittenBy(before, after, lineage).stream())))
                 .toList();

@@ -32,7 +32,8 @@ record KnownDrift(BackendController backend, Drift drift) {
     }
 
     List<DestructiveEffect> overwrittenBy(TargetSnapshot before, TargetSnapshot after, Lineage lineage) {
-        if (lineage.keepsDrift() || lineage.isImportAt(backend.id().name())) {
+        if (lineage.is(Lineage.Mark.KEEPS_DRIFT)
+                || lineage.isImportAt(backend.id().name())) {
             return List.of();
         }
         return Stream.concat(
@@ -60,7 +61,7 @@ record KnownDrift(BackendController backend, Drift drift) {
                 .takeWhile(change -> log.transaction(change.transaction())
                         .filter(one -> one.time().isAfter(drift.checked()))
                         .isPresent())
-                .filter(change -> !change.lineage().keepsDrift() && !change.isImportAt(backend.id()))
+                .filter(change -> !change.lineage().is(Lineage.Mark.KEEPS_DRIFT) && !change.isImportAt(backend.id()))
                 .anyMatch(change ->
                         change.edits().stream().anyMatch(edit -> edit.path().equals(at.path())));
     }

@@ -11,7 +11,6 @@ import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.transaction.TestServer;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.Path;
-import dev.trimtab.model.Revision;
 import dev.trimtab.model.Value;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
@@ -41,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 /** One target and its device, as a user and a colleague meet them. It takes their steps, and leaves delivery to a {@link CheckRunner}. */
 final class SimulatedServer {
     private static final BackendId ID = CheckStore.ID;
-    private static final Lineage TIMED = new Lineage(false, Revision.NONE, null, true, false, false, Set.of());
+    private static final Lineage TIMED = Lineage.NONE.timed();
 
     /** The steps that are tried while another device answers. A correction is then a person's decision for that device, and an import is refused. */
     private static final Set<Step.Kind> WHILE_EXCHANGED = Set.of(

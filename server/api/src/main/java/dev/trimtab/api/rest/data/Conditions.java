@@ -1,6 +1,6 @@
 package dev.trimtab.api.rest.data;
 
-import static dev.trimtab.api.rest.http.Dtos.raw;
+import static dev.trimtab.contract.Dtos.raw;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.api.rest.http.EntityTag;
@@ -9,13 +9,15 @@ import dev.trimtab.api.rest.http.Problem;
 import dev.trimtab.api.rest.http.ProblemException;
 import dev.trimtab.api.rest.http.Problems;
 import dev.trimtab.api.rest.http.TagList;
-import dev.trimtab.api.rest.http.WriteOptions;
 import dev.trimtab.api.rest.node.Configurations;
 import dev.trimtab.api.rest.node.ModelRequest;
-import dev.trimtab.api.rest.transaction.Changes;
+import dev.trimtab.changes.Answer;
+import dev.trimtab.changes.Change;
+import dev.trimtab.changes.ChangeService;
+import dev.trimtab.changes.Options;
+import dev.trimtab.changes.What;
 import dev.trimtab.contract.common.ApiPlaceDto;
 import dev.trimtab.core.authz.Principal;
-import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.read.VisibleTarget;
@@ -31,6 +33,7 @@ import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.queries.past.PastService;
 import io.javalin.http.Context;
+import io.javalin.http.HandlerType;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -52,17 +55,17 @@ public final class Conditions {
     private final Configurations configurations;
     private final PastService past;
     private final Fingerprints fingerprints;
-    private final OtherVersionWrites changes;
+    private final ChangeService changes;
 
-    public Conditions(Configurations configurations, PastService past, Fingerprints fingerprints, Changes changes) {
+    public Conditions(
+            Configurations configurations, PastService past, Fingerprints fingerprints, ChangeService changes) {
         this.configurations = configurations;
         this.past = past;
         this.fingerprints = fingerprints;
-        this.changes = new OtherVersionWrites(configurations, changes);
+        this.changes = changes;
     }
 
-    CommitResult commit(
-            Context ctx, Principal principal, ModelRequest request, List<Operation> operations, WriteOptions options) {
+    Answer commit(Context ctx, Principal principal, ModelRequest request, List<Operation> operations, Options options) {
         Optional<TagList> match = TagList.of(ctx, TagList.IF_MATCH);
         List<Operation> conditional = new ArrayList<>();
         match.flatMap(tags -> ifMatch(request, tags)).ifPresent(conditional::add);
@@ -73,12 +76,23 @@ public final class Conditions {
         Map<TargetId, Revision> expected = match.flatMap(tags -> revision(request, tags))
                 .map(revision -> Map.of(request.target(), revision))
                 .orElse(Map.of());
+        What what;
+        if (request.isOtherVersion()) {
+            what = new What.InVersions(
+                    conditional,
+                    expected,
+                    Map.of(request.target(), request.visible().model().id()));
+        } else if (ctx.method().equals(HandlerType.DELETE)
+                && match.isEmpty()
+                && conditional.size() == 1
+                && !request.path().isRoot()) {
+            // The rest of a partly imported entry is imported first. A tag would be about the configuration without it.
+            what = new What.Operations(conditional, expected, Map.of(), _ -> false);
+        } else {
+            what = new What.Operations(conditional, expected);
+        }
         try {
-            return changes.commit(
-                    new Changes.Request(principal, conditional, expected, options),
-                    request.isOtherVersion()
-                            ? Map.of(request.target(), request.visible().model().id())
-                            : Map.of());
+            return changes.make(new Change(principal, what, options));
         } catch (FailureException e) {
             throw match.map(tags -> refusal(principal, request, tags, e)).orElse(e);
         }

@@ -5,19 +5,21 @@ import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Media;
 import dev.trimtab.api.rest.http.Problems;
 import dev.trimtab.api.rest.http.Query;
-import dev.trimtab.api.rest.http.RestSettings;
 import dev.trimtab.api.rest.http.TagList;
 import dev.trimtab.api.rest.http.WriteOptions;
 import dev.trimtab.api.rest.node.Configurations;
 import dev.trimtab.api.rest.node.ListEntries;
 import dev.trimtab.api.rest.node.ModelRequest;
 import dev.trimtab.api.rest.node.NodeUrls;
-import dev.trimtab.api.rest.transaction.Changes;
-import dev.trimtab.api.rest.transaction.TransactionWrites;
+import dev.trimtab.api.rest.transaction.ChangeCodec;
+import dev.trimtab.api.rest.transaction.MistakeJson;
 import dev.trimtab.apigen.Resource;
 import dev.trimtab.apigen.Verb;
+import dev.trimtab.changes.Answer;
+import dev.trimtab.changes.Change;
+import dev.trimtab.changes.ChangeService;
+import dev.trimtab.changes.Options;
 import dev.trimtab.core.authz.Principal;
-import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.engine.failure.Failure;
@@ -31,7 +33,6 @@ import dev.trimtab.model.Violation;
 import io.javalin.http.Context;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -40,8 +41,8 @@ public record ModelWrites(
         Configurations configurations,
         NodeUrls urls,
         Conditions conditions,
-        Changes changes,
-        RestSettings settings,
+        ChangeService changes,
+        ChangeCodec codec,
         Dialect dialect) {
     private static final String ANYTHING = "*";
     private static final Set<String> PATCH_PARAMETERS = WriteOptions.parametersAnd("create");
@@ -75,27 +76,19 @@ public record ModelWrites(
             request.place().entry().ifPresent(entry -> operations.add(new Operation.Require(request.target(), entry)));
         }
         operations.addAll(MergePatch.operations(request.target(), request.place(), bytes(ctx, request), strict));
-        change(ctx, principal, request, operations, Created.NEVER, WriteOptions.of(ctx, query, settings));
+        change(ctx, principal, request, operations, Created.NEVER, WriteOptions.of(ctx, query, codec.settings(), null));
     }
 
     public void delete(Context ctx, Principal principal) {
         ModelRequest request = request(ctx, principal, Verb.DELETE);
         refuseEmptyKey(ctx, request);
-        WriteOptions options = options(ctx);
+        Options options = options(ctx);
         List<Operation> delete = List.of(new Operation.Delete(request.target(), request.path()));
-        if (!request.path().isRoot() && !changes.isKeyUsed(principal, options)) {
+        if (!request.path().isRoot() && !changes.isRepeated(new Change(principal, delete, options))) {
             try {
                 request.visible().require(request.path(), Content.CONFIG);
             } catch (FailureException e) {
                 throw offeringImport(principal, delete, e);
-            }
-            // A tag is about the configuration as the client has read it.
-            boolean isConditional = ctx.header(TagList.IF_MATCH) != null || ctx.header(TagList.IF_NONE_MATCH) != null;
-            if (!isConditional
-                    && !request.isOtherVersion()
-                    && TransactionWrites.deletesAfterImport(
-                            ctx, changes, new Changes.Request(principal, delete, Map.of(), options))) {
-                return;
             }
         }
         change(ctx, principal, request, delete, Created.NEVER, options);
@@ -116,8 +109,8 @@ public record ModelWrites(
                 ctx, urls, verb, configurations.versions(), target -> configurations.present(principal, target));
     }
 
-    private WriteOptions options(Context ctx) {
-        return WriteOptions.of(ctx, urls.query(ctx, WriteOptions.PARAMETERS), settings);
+    private Options options(Context ctx) {
+        return WriteOptions.of(ctx, urls.query(ctx, WriteOptions.PARAMETERS), codec.settings(), null);
     }
 
     private Value body(Context ctx, ModelRequest request) {
@@ -139,9 +132,8 @@ public record ModelWrites(
     }
 
     private RuntimeException offeringImport(Principal principal, List<Operation> operations, FailureException refusal) {
-        return changes.importFirst()
-                .offering(principal, operations, () -> Problems.of(refusal.failure()))
-                .<RuntimeException>map(offer -> offer)
+        return changes.offer(principal, operations)
+                .<RuntimeException>map(offer -> MistakeJson.offering(offer, Problems.of(refusal.failure())))
                 .orElse(refusal);
     }
 
@@ -164,15 +156,15 @@ public record ModelWrites(
             ModelRequest request,
             List<Operation> operations,
             Created created,
-            WriteOptions options) {
-        CommitResult result;
+            Options options) {
+        Answer answer;
         try {
-            result = conditions.commit(ctx, principal, request, operations, options);
+            answer = conditions.commit(ctx, principal, request, operations, options);
         } catch (FailureException e) {
             throw e.failure() instanceof Failure.Invalid ? offeringImport(principal, operations, e) : e;
         }
         Path path = operations.getLast().path();
-        TargetChange change = result.targets().get(request.target());
+        TargetChange change = answer.result().targets().get(request.target());
         boolean isNew = switch (created) {
             case NEVER -> false;
             case ALWAYS -> true;
@@ -184,17 +176,17 @@ public record ModelWrites(
                                         .isEmpty()
                         : isNew(change, path);
         };
-        if (isNew && !options.dryRun()) {
+        if (isNew && !options.terms().dryRun()) {
             ctx.header("Location", request.url(path));
         }
-        if (change != null && !options.dryRun() && !request.isOtherVersion()) {
+        if (change != null && !options.terms().dryRun() && !request.isOtherVersion()) {
             Path tagged = isNew ? path : request.path();
             conditions
                     .tag(principal, request.target(), change, tagged)
                     .filter(tag -> !tag.equals(ctx.header(TagList.IF_NONE_MATCH))) // Javalin would answer with 304
                     .ifPresent(tag -> ctx.header("ETag", tag));
         }
-        changes.answer(ctx, principal, result, options, isNew && !options.dryRun() ? 201 : 200);
+        codec.send(ctx, answer, isNew && !options.terms().dryRun() ? 201 : 200);
     }
 
     /** Whether nothing stood at {@code path} before. */

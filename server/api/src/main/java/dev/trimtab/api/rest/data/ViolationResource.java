@@ -1,6 +1,6 @@
 package dev.trimtab.api.rest.data;
 
-import static dev.trimtab.api.rest.http.Dtos.each;
+import static dev.trimtab.contract.Dtos.each;
 
 import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.Query;

@@ -1,6 +1,7 @@
 package dev.trimtab.api.rest.http;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.contract.Dtos;
 import dev.trimtab.contract.Wire;
 import dev.trimtab.contract.common.ApiPlaceDto;
 import dev.trimtab.contract.common.ApiViolationDto;

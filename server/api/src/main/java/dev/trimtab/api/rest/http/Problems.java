@@ -1,12 +1,11 @@
 package dev.trimtab.api.rest.http;
 
-import dev.trimtab.contract.common.ApiEffectDto;
 import dev.trimtab.core.command.BlockedException;
 import dev.trimtab.core.command.Consent;
 import dev.trimtab.core.command.ConsentRequiredException;
-import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.timeline.edit.TransactionJson;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import io.javalin.http.HttpResponseException;
@@ -53,19 +52,9 @@ public final class Problems {
                         "effects",
                         refusal.effects().stream()
                                 .limit(EFFECTS_MAX)
-                                .map(Problems::dto)
+                                .map(TransactionJson::effect)
                                 .toList())
                 .with(Consent.OPTION, refusal.needed().words());
-    }
-
-    public static ApiEffectDto dto(DestructiveEffect effect) {
-        return new ApiEffectDto(
-                effect.target().value(),
-                effect.backend(),
-                effect.system(),
-                effect.kind().toString(),
-                effect.path().toString(),
-                effect.text());
     }
 
     /** A conditional request that failed on its condition has a status of its own: RFC 9110 section 15.5.13. */
@@ -101,9 +90,11 @@ public final class Problems {
                         .with("target", conflict.target().value())
                         .with("base", conflict.base().value())
                         .with("actual", conflict.actual().value());
-            case Failure.KeyReused reused ->
-                Problem.of(422, "key-reused", "The idempotency key stands for another change", detail)
-                        .with("transaction", reused.transaction());
+            case Failure.KeyReused reused -> {
+                Problem problem =
+                        Problem.of(422, "key-reused", "The idempotency key stands for another change", detail);
+                yield reused.transaction() == 0 ? problem : problem.with("transaction", reused.transaction());
+            }
             case Failure.FailedPrecondition(var _, var conflicts) -> {
                 Problem problem = Problem.of(409, "failed-precondition", "Something else must be done first", detail);
                 yield conflicts.isEmpty() ? problem : problem.with("conflicts", Problem.places(conflicts));

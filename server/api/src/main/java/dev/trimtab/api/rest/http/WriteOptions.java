@@ -1,47 +1,29 @@
 package dev.trimtab.api.rest.http;
 
-import dev.trimtab.core.authz.Principal;
-import dev.trimtab.core.authz.Source;
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.changes.Choices;
+import dev.trimtab.changes.How;
+import dev.trimtab.changes.Options;
 import dev.trimtab.core.command.Confirmation;
 import dev.trimtab.core.command.Consent;
+import dev.trimtab.core.command.Terms;
 import io.javalin.http.Context;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * How a change is to be made, as its headers and its query say.
- *
- * @param patience how long to wait for the backends; empty for not at all
- * @param requestsApproval whether a change that needs a second person becomes a request for approval
- * @param proposes whether it becomes a proposal, although its author may be allowed to commit it
- * @param undoIfRefused whether the whole transaction is undone if a backend refuses it meanwhile
- * @param noOverwrite whether it is refused if it may overwrite a value that somebody else has set at a backend
- * @param consent the destructive effects that it may have
- * @param confirmation null unless the change is undone if nobody confirms it in time
- * @param abandoned whether the client has left, so that nobody waits for the answer
- */
-public record WriteOptions(
-        String comment,
-        String idempotencyKey,
-        boolean dryRun,
-        boolean requestsApproval,
-        boolean proposes,
-        Optional<Duration> patience,
-        boolean undoIfRefused,
-        boolean noOverwrite,
-        Consent consent,
-        @Nullable Confirmation confirmation,
-        BooleanSupplier abandoned) {
+/** Reads the options of a change from its headers and its query. */
+public final class WriteOptions {
     public static final String CONFIRM_WITHIN = "confirm-within";
     public static final Set<String> PARAMETERS =
             Set.of("dry-run", "propose", "comment", "undo-if-refused", "no-overwrite", Consent.OPTION, CONFIRM_WITHIN);
+
+    private WriteOptions() {}
 
     /** The parameters of every change, and those of one kind of change. */
     public static Set<String> parametersAnd(String... others) {
@@ -52,25 +34,47 @@ public record WriteOptions(
      * Reads a request's options.
      *
      * @param query may have parameters of its own besides
+     * @param verify the member of its body; null for none
      */
-    public static WriteOptions of(Context ctx, Query query, RestSettings settings) {
+    public static Options of(Context ctx, Query query, RestSettings settings, @Nullable JsonNode verify) {
+        Choices choices = choices(query, verify);
+        Duration patience =
+                wait(header(ctx, "Prefer"), settings).orElse(choices.undoesIfRefused() ? settings.waitDefault() : null);
+        return new Options(
+                terms(ctx, query),
+                choices.how(() -> request(ctx, query)),
+                patience,
+                requestsApproval(ctx),
+                ClientPresence.of(ctx)::hasEnded);
+    }
+
+    public static Terms terms(Context ctx, Query query) {
         String comment = query.text("comment");
-        boolean undoes = query.truth("undo-if-refused", false);
-        Optional<Duration> patience = wait(header(ctx, "Prefer"), settings);
-        return new WriteOptions(
+        return new Terms(
                 comment == null ? header(ctx, "Trimtab-Comment") : comment,
                 header(ctx, "Idempotency-Key"),
                 query.truth("dry-run", false),
-                requestsApproval(ctx),
-                query.truth("propose", false),
-                undoes ? patience.or(() -> Optional.of(settings.waitDefault())) : patience,
-                undoes,
                 query.truth("no-overwrite", false),
-                consent(query),
+                consent(query));
+    }
+
+    public static Choices choices(Query query, @Nullable JsonNode verify) {
+        return new Choices(
                 confirmWithin(query)
                         .map(within -> new Confirmation(newId(), within))
                         .orElse(null),
-                ClientPresence.of(ctx)::hasEnded);
+                query.truth("propose", false),
+                query.truth("undo-if-refused", false),
+                verify,
+                query.optionalTime("start-at"),
+                query.text("start-within") == null
+                        ? null
+                        : query.number("start-within", 1, How.Start.WITHIN_SECONDS_MAX, 0));
+    }
+
+    /** Returns the text by which a deferred change recognises a repeated request. */
+    public static String request(Context ctx, Query query) {
+        return query.text("start-at", "") + " " + ctx.body();
     }
 
     public static boolean requestsApproval(Context ctx) {
@@ -116,85 +120,5 @@ public record WriteOptions(
             }
         }
         return Optional.empty();
-    }
-
-    /** The caller as the author of this change. */
-    public Principal author(Principal caller) {
-        return proposes ? caller.as(Source.PROPOSAL) : caller;
-    }
-
-    public WriteOptions forDryRun() {
-        return new WriteOptions(
-                comment,
-                idempotencyKey,
-                true,
-                requestsApproval,
-                proposes,
-                patience,
-                undoIfRefused,
-                noOverwrite,
-                consent,
-                confirmation,
-                abandoned);
-    }
-
-    public WriteOptions waiting(Duration duration) {
-        return new WriteOptions(
-                comment,
-                idempotencyKey,
-                dryRun,
-                requestsApproval,
-                proposes,
-                Optional.of(duration),
-                undoIfRefused,
-                noOverwrite,
-                consent,
-                confirmation,
-                abandoned);
-    }
-
-    public WriteOptions allowing(Consent more) {
-        return new WriteOptions(
-                comment,
-                idempotencyKey,
-                dryRun,
-                requestsApproval,
-                proposes,
-                patience,
-                undoIfRefused,
-                noOverwrite,
-                consent.and(more),
-                confirmation,
-                abandoned);
-    }
-
-    public WriteOptions orNoOverwrite(boolean wanted) {
-        return new WriteOptions(
-                comment,
-                idempotencyKey,
-                dryRun,
-                requestsApproval,
-                proposes,
-                patience,
-                undoIfRefused,
-                noOverwrite || wanted,
-                consent,
-                confirmation,
-                abandoned);
-    }
-
-    public WriteOptions commented(String text) {
-        return new WriteOptions(
-                text,
-                idempotencyKey,
-                dryRun,
-                requestsApproval,
-                proposes,
-                patience,
-                undoIfRefused,
-                noOverwrite,
-                consent,
-                confirmation,
-                abandoned);
     }
 }

@@ -1,6 +1,6 @@
 package dev.trimtab.api.rest.identity;
 
-import static dev.trimtab.api.rest.http.Dtos.each;
+import static dev.trimtab.contract.Dtos.each;
 
 import dev.trimtab.access.identity.AccessToken;
 import dev.trimtab.access.identity.Account;

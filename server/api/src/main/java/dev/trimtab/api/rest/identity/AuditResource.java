@@ -1,8 +1,8 @@
 package dev.trimtab.api.rest.identity;
 
-import static dev.trimtab.api.rest.http.Dtos.each;
-import static dev.trimtab.api.rest.http.Dtos.nullIfEmpty;
-import static dev.trimtab.api.rest.http.Dtos.nullIfZero;
+import static dev.trimtab.contract.Dtos.each;
+import static dev.trimtab.contract.Dtos.nullIfEmpty;
+import static dev.trimtab.contract.Dtos.nullIfZero;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.access.audit.AuditLog;

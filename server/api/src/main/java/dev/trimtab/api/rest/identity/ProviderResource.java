@@ -1,6 +1,6 @@
 package dev.trimtab.api.rest.identity;
 
-import static dev.trimtab.api.rest.http.Dtos.nullIfFalse;
+import static dev.trimtab.contract.Dtos.nullIfFalse;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;

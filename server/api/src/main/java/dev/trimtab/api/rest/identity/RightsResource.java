@@ -1,7 +1,7 @@
 package dev.trimtab.api.rest.identity;
 
-import static dev.trimtab.api.rest.http.Dtos.each;
-import static dev.trimtab.api.rest.http.Dtos.word;
+import static dev.trimtab.contract.Dtos.each;
+import static dev.trimtab.contract.Dtos.word;
 
 import dev.trimtab.access.identity.People;
 import dev.trimtab.api.rest.call.Call;

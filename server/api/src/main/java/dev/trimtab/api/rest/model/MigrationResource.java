@@ -1,6 +1,6 @@
 package dev.trimtab.api.rest.model;
 
-import static dev.trimtab.api.rest.http.Dtos.each;
+import static dev.trimtab.contract.Dtos.each;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -9,17 +9,17 @@ import dev.trimtab.api.rest.call.Body;
 import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Problems;
-import dev.trimtab.api.rest.http.WriteOptions;
 import dev.trimtab.api.rest.node.ModelRequest;
-import dev.trimtab.api.rest.transaction.Changes;
-import dev.trimtab.api.rest.transaction.TransactionJson;
+import dev.trimtab.api.rest.transaction.ChangeCodec;
+import dev.trimtab.changes.Change;
+import dev.trimtab.changes.ChangeService;
+import dev.trimtab.changes.Options;
 import dev.trimtab.contract.Member;
 import dev.trimtab.contract.common.ApiChangeDto;
 import dev.trimtab.contract.transactions.MigrationDto;
 import dev.trimtab.contract.transactions.TransactionsApi;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
-import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.read.ReadService;
@@ -29,6 +29,7 @@ import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.timeline.edit.TransactionJson;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -41,25 +42,26 @@ import java.util.Map;
  * on its own, so that one that cannot be migrated hides nothing of the others; {@code {"version", "model"}} then means every target
  * of the model that has another version.
  */
-public record MigrationResource(ReadService reads, TransactionService transactions, Changes changes) {
+public record MigrationResource(
+        ReadService reads, TransactionService transactions, ChangeService changes, ChangeCodec codec) {
 
     private record Wanted(String version, List<TargetId> targets) {}
 
     public void post(Call<?> call) {
         Principal principal = call.principal();
-        WriteOptions options = changes.options(call);
-        Wanted wanted = wanted(body(call), principal, options.dryRun());
-        if (options.dryRun()) {
+        Options options = codec.options(call);
+        Wanted wanted = wanted(body(call), principal, options.terms().dryRun());
+        if (options.terms().dryRun()) {
             call.answer(preview(call, wanted, options));
         } else {
             List<Operation> operations = wanted.targets().stream()
                     .map(target -> TargetOperations.migrate(target, wanted.version()))
                     .toList();
-            changes.answer(call.ctx(), principal, commit(principal, operations, options), options, 200);
+            codec.send(call.ctx(), changes.make(new Change(principal, operations, options)), 200);
         }
     }
 
-    private JsonNode preview(Call<?> call, Wanted wanted, WriteOptions options) {
+    private JsonNode preview(Call<?> call, Wanted wanted, Options options) {
         ArrayNode list = Json.array();
         Map<TargetId, TargetChange> made = new HashMap<>();
         for (TargetId target : wanted.targets()) {
@@ -67,8 +69,10 @@ public record MigrationResource(ReadService reads, TransactionService transactio
             try {
                 addMoves(entry, call.principal(), target, wanted.version());
                 var operations = List.of(TargetOperations.migrate(target, wanted.version()));
-                TargetChange change =
-                        commit(call.principal(), operations, options).targets().get(target);
+                TargetChange change = changes.make(new Change(call.principal(), operations, options.asDryRun()))
+                        .result()
+                        .targets()
+                        .get(target);
                 if (change != null) {
                     made.put(target, change);
                     entry.setAll(TransactionJson.change(target, change)
@@ -80,7 +84,7 @@ public record MigrationResource(ReadService reads, TransactionService transactio
             }
         }
         return new ApiChangeDto(list.findValue("migrated") != null, List.of())
-                .withPreviews(changes.previews(call.principal(), made, false))
+                .withPreviews(codec.previews().of(call.principal(), made, false))
                 .toJson()
                 .set("targets", list);
     }
@@ -95,10 +99,6 @@ public record MigrationResource(ReadService reads, TransactionService transactio
                         .addObject()
                         .put("from", move.from().toString())
                         .put("to", move.to().toString()));
-    }
-
-    private CommitResult commit(Principal principal, List<Operation> operations, WriteOptions options) {
-        return changes.commit(new Changes.Request(principal, operations, Map.of(), options));
     }
 
     private static MigrationDto body(Call<?> call) {

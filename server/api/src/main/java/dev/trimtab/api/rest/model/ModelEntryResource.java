@@ -1,6 +1,6 @@
 package dev.trimtab.api.rest.model;
 
-import static dev.trimtab.api.rest.http.Dtos.nullIfEmpty;
+import static dev.trimtab.contract.Dtos.nullIfEmpty;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
@@ -11,10 +11,11 @@ import dev.trimtab.api.rest.data.ModelWrites;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Media;
 import dev.trimtab.api.rest.http.TagList;
-import dev.trimtab.api.rest.http.WriteOptions;
-import dev.trimtab.api.rest.transaction.Changes;
+import dev.trimtab.api.rest.transaction.ChangeCodec;
+import dev.trimtab.changes.Answer;
+import dev.trimtab.changes.Change;
+import dev.trimtab.changes.ChangeService;
 import dev.trimtab.contract.common.ApiChangeDto;
-import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.target.catalog.ModelOperations;
@@ -28,7 +29,6 @@ import io.javalin.http.Context;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -37,7 +37,7 @@ import java.util.stream.Stream;
  * <p>The body of a PUT is the model's entry in the configuration of the target {@code system}: {@code {"title", "source":
  * [{"file-name", "text", "implemented"}], ...}}; the change is one of that target.
  */
-public record ModelEntryResource(Models models, Changes changes) {
+public record ModelEntryResource(Models models, ChangeService changes, ChangeCodec codec) {
     public void put(Call<?> call) {
         Context ctx = call.ctx();
         ModelId id = id(call);
@@ -55,7 +55,7 @@ public record ModelEntryResource(Models models, Changes changes) {
                 call,
                 Stream.concat(Stream.of(operation), unsaidSettings(id, entry)).toList());
         List<String> warnings = models.findLoaded(id).map(ServedModel::warnings).orElse(List.of());
-        Changes.send(
+        ChangeCodec.send(
                 ctx,
                 answer.withWarnings(nullIfEmpty(Stream.concat(warnings.stream(), answer.warningsOrEmpty().stream())
                         .toList())));
@@ -85,17 +85,17 @@ public record ModelEntryResource(Models models, Changes changes) {
     }
 
     public void delete(Call<?> call) {
-        Changes.send(call.ctx(), change(call, List.of(ModelOperations.remove(models, id(call)))));
+        ChangeCodec.send(call.ctx(), change(call, List.of(ModelOperations.remove(models, id(call)))));
     }
 
     private ApiChangeDto change(Call<?> call, List<Operation> operations) {
-        WriteOptions options = changes.options(call);
-        CommitResult result = changes.commit(new Changes.Request(call.principal(), operations, Map.of(), options));
-        boolean isNew = !options.dryRun()
+        Answer answer = changes.make(new Change(call.principal(), operations, codec.options(call)));
+        boolean isDryRun = answer.change().isDryRun();
+        boolean isNew = !isDryRun
                 && ModelWrites.isNew(
-                        result.targets().get(TargetId.SYSTEM),
+                        answer.result().targets().get(TargetId.SYSTEM),
                         operations.getFirst().path());
-        return changes.outcome(call.ctx(), call.principal(), result, options, isNew ? 201 : 200, options.dryRun());
+        return codec.outcome(call.ctx(), answer, isNew ? 201 : 200, isDryRun);
     }
 
     private static ModelId id(Call<?> call) {

@@ -2,6 +2,8 @@ package dev.trimtab.api.rest.node;
 
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Query;
+import dev.trimtab.changes.view.DeviceViews;
+import dev.trimtab.changes.view.OtherVersions;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
@@ -31,12 +33,13 @@ public final class Configurations {
     private final OtherVersions versions;
     private final DeviceViews devices;
 
-    public Configurations(Kernel kernel, PastService past, ChangeSets changeSets, DeviceViews devices) {
+    public Configurations(
+            Kernel kernel, PastService past, ChangeSets changeSets, DeviceViews devices, OtherVersions versions) {
         this.devices = devices;
         this.reads = kernel.reads();
         this.past = past;
         this.changeSets = changeSets;
-        this.versions = new OtherVersions(kernel.models(), kernel.transactions());
+        this.versions = versions;
     }
 
     public DeviceViews devices() {

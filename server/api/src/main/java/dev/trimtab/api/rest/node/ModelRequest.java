@@ -2,6 +2,7 @@ package dev.trimtab.api.rest.node;
 
 import dev.trimtab.api.rest.http.ProblemException;
 import dev.trimtab.apigen.Verb;
+import dev.trimtab.changes.view.OtherVersions;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.schema.Instance;

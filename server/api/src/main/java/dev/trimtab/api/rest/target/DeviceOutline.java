@@ -1,6 +1,6 @@
 package dev.trimtab.api.rest.target;
 
-import dev.trimtab.api.rest.http.Dtos;
+import dev.trimtab.contract.Dtos;
 import dev.trimtab.contract.targets.DeviceLineDto;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.engine.json.JsonWriter;

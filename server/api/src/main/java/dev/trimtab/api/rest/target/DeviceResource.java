@@ -1,15 +1,14 @@
 package dev.trimtab.api.rest.target;
 
-import static dev.trimtab.api.rest.http.Dtos.each;
-import static dev.trimtab.api.rest.http.Dtos.nullIfEmpty;
-import static dev.trimtab.api.rest.http.Dtos.nullIfFalse;
+import static dev.trimtab.contract.Dtos.each;
+import static dev.trimtab.contract.Dtos.nullIfEmpty;
+import static dev.trimtab.contract.Dtos.nullIfFalse;
 
 import dev.trimtab.api.rest.call.Call;
-import dev.trimtab.api.rest.http.Dtos;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Query;
-import dev.trimtab.api.rest.node.DeviceViews;
-import dev.trimtab.api.rest.transaction.TransactionJson;
+import dev.trimtab.changes.view.DeviceViews;
+import dev.trimtab.contract.Dtos;
 import dev.trimtab.contract.targets.DeviceAuthorDto;
 import dev.trimtab.contract.targets.DeviceDto;
 import dev.trimtab.contract.targets.DeviceVersionDto;
@@ -29,6 +28,7 @@ import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Path;
 import dev.trimtab.queries.past.ArchiveService;
 import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.timeline.edit.TransactionJson;
 import java.time.Instant;
 import java.util.List;
 

@@ -1,11 +1,9 @@
 package dev.trimtab.api.rest.target;
 
 import dev.trimtab.api.rest.call.Call;
-import dev.trimtab.api.rest.http.Dtos;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.WriteOptions;
-import dev.trimtab.api.rest.transaction.Changes;
-import dev.trimtab.api.rest.transaction.TransactionJson;
+import dev.trimtab.contract.Dtos;
 import dev.trimtab.contract.common.ApiEditDto;
 import dev.trimtab.contract.targets.BackendDriftDto;
 import dev.trimtab.contract.targets.BackendHoldDto;
@@ -22,8 +20,8 @@ import dev.trimtab.queries.list.NaturalOrder;
 import dev.trimtab.southbound.backend.Authors;
 import dev.trimtab.southbound.service.BackendCorrections;
 import dev.trimtab.southbound.service.BackendDrift.VisibleDrift;
-import dev.trimtab.southbound.service.BackendImports;
 import dev.trimtab.southbound.service.BackendService;
+import dev.trimtab.timeline.edit.TransactionJson;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,7 +30,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Configuration drift of a target's backends: {@code /api/v1/targets/{target}/drift}. */
-public record DriftResource(BackendService backends, Changes changes) {
+public record DriftResource(BackendService backends) {
     public DriftDto get(Call<?> call) {
         return compare(call.principal(), call.target());
     }
@@ -164,11 +162,5 @@ public record DriftResource(BackendService backends, Changes changes) {
                 .withEffects(TransactionJson.effects(plan.effects()))
                 .withDeletesMost(plan.deletesMost())
                 .withRefusal(Dtos.nullIfEmpty(plan.refusal()));
-    }
-
-    public void adopt(Call<?> call) {
-        WriteOptions options = changes.options(call);
-        BackendImports.Takeover change = backends.imports().adoption(call.principal(), call.target(), true);
-        changes.answerWithTransaction(call, changes.takeOver(call.principal(), change, options), options);
     }
 }

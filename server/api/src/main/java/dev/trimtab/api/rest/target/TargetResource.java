@@ -1,7 +1,7 @@
 package dev.trimtab.api.rest.target;
 
-import static dev.trimtab.api.rest.http.Dtos.nullIfEmpty;
 import static dev.trimtab.api.rest.target.TargetColumns.id;
+import static dev.trimtab.contract.Dtos.nullIfEmpty;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;

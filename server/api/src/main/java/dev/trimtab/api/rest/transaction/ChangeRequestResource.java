@@ -1,10 +1,11 @@
 package dev.trimtab.api.rest.transaction;
 
-import static dev.trimtab.api.rest.http.Dtos.each;
-import static dev.trimtab.api.rest.http.Dtos.nullIfEmpty;
+import static dev.trimtab.contract.Dtos.each;
+import static dev.trimtab.contract.Dtos.nullIfEmpty;
 
 import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.WriteOptions;
+import dev.trimtab.changes.What;
 import dev.trimtab.contract.common.ApiTargetChangeDto;
 import dev.trimtab.contract.reviews.ApprovalCommentDto;
 import dev.trimtab.contract.reviews.ApprovalDecisionDto;
@@ -18,14 +19,16 @@ import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.command.Notices;
+import dev.trimtab.core.command.Terms;
 import dev.trimtab.core.log.history.History;
 import dev.trimtab.core.log.history.HistoryFilter;
 import dev.trimtab.core.read.ReadService;
-import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.Path;
 import dev.trimtab.reviews.changerequest.ChangeRequest;
 import dev.trimtab.reviews.changerequest.ChangeRequests;
 import dev.trimtab.reviews.changerequest.ChangeRequests.View;
+import dev.trimtab.timeline.edit.EditGroups;
+import dev.trimtab.timeline.edit.TransactionJson;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,10 +46,6 @@ public record ChangeRequestResource(
         History history,
         ChangeSetResource sets,
         ApproverWarnings warnings) {
-
-    private ProposalCommits proposals() {
-        return new ProposalCommits(requests, sets.changes());
-    }
 
     private View named(Call<?> call) {
         return requests.require(call.principal(), call.param("id"));
@@ -71,7 +70,10 @@ public record ChangeRequestResource(
         NewChangeRequestDto body = call.largeBody();
         Principal author = body.proposeOr(false) ? call.principal().as(Source.PROPOSAL) : call.principal();
         View view = ChangeSetResource.explaining(() -> requests.filing()
-                .request(author, body.changeSet(), body.commentOr(""), WriteOptions.consent(call.query()), false));
+                .request(
+                        author,
+                        body.changeSet(),
+                        Terms.NONE.commented(body.commentOr("")).allowing(WriteOptions.consent(call.query()))));
         call.ctx()
                 .header(
                         "Location",
@@ -83,7 +85,7 @@ public record ChangeRequestResource(
         Principal principal = call.principal();
         View view = requests.asShown(named(call));
         return whole(principal, view)
-                .withPreviews(sets.changes().previews(principal, requests.previewed(principal, view), false));
+                .withPreviews(sets.codec().previews().of(principal, requests.previewed(principal, view), false));
     }
 
     public void withdraw(Call<?> call) {
@@ -91,28 +93,7 @@ public record ChangeRequestResource(
     }
 
     public void commit(Call<?> call) {
-        View view = named(call);
-        ChangeRequest request = view.request();
-        if (request.proposal() != null) {
-            proposals().commit(call, view);
-            return;
-        }
-        ChangeRequest.Draft draft = request.draft();
-        if (request.reviewerCommits() && !view.mayDecide()) {
-            throw new Failure.FailedPrecondition(
-                            "a reviewer of " + request.author() + " commits request " + request.id())
-                    .asException();
-        }
-        if (draft == null
-                || !(request.reviewerCommits()
-                        || request.author().equals(call.principal().subject()))) {
-            throw new Failure.FailedPrecondition(request.author() + (request.callsAction() ? " uses" : " commits")
-                            + " request " + request.id()
-                            + (view.status() == ChangeRequest.Status.APPROVED ? "" : " once it is approved")
-                            + (draft == null ? ", by sending the same " + request.noun() + " again" : ""))
-                    .asException();
-        }
-        sets.commit(call, draft.id(), request.comment(), requests.consent(request), request.noOverwrite());
+        sets.commit(call, new What.Request(call.param("id"), call.query().truth("force", false)));
     }
 
     public ApprovalDto decide(Call<ApprovalCommentDto> call, boolean approves) {
@@ -134,14 +115,15 @@ public record ChangeRequestResource(
         boolean isApproved = view.status().isOpen()
                 && requests.mayCommit(principal, view.request().id());
         Optional<String> obstacle = isApproved && view.request().proposal() != null
-                ? proposals().obstacle(principal, view.request())
+                ? sets.changes().requests().obstacle(principal, view.request())
                 : Optional.empty();
         obstacle.ifPresent(all::add);
         all.addAll(notices.warnings());
         return summary.withChanges(changes)
                 .withMayCommit(isApproved && obstacle.isEmpty())
                 .withEditGroups(
-                        EditGroups.ofMany(changes, sets.changes().sentences()).groups())
+                        EditGroups.ofMany(changes, sets.codec().sentences().get())
+                                .groups())
                 .withEarlierRejections(nullIfEmpty(earlierRejections(principal, view)))
                 .withWarnings(nullIfEmpty(all))
                 .withNotInEffect(TransactionJson.notInEffect(notices))

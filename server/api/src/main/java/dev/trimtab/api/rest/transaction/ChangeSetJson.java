@@ -1,8 +1,8 @@
 package dev.trimtab.api.rest.transaction;
 
-import static dev.trimtab.api.rest.http.Dtos.each;
-import static dev.trimtab.api.rest.http.Dtos.nullIfEmpty;
-import static dev.trimtab.api.rest.http.Dtos.raw;
+import static dev.trimtab.contract.Dtos.each;
+import static dev.trimtab.contract.Dtos.nullIfEmpty;
+import static dev.trimtab.contract.Dtos.raw;
 
 import dev.trimtab.contract.common.ApiEditDto;
 import dev.trimtab.contract.common.ApiTargetChangeDto;
@@ -26,6 +26,7 @@ import dev.trimtab.model.Value;
 import dev.trimtab.reviews.changeset.ChangeSet;
 import dev.trimtab.reviews.changeset.Conflict;
 import dev.trimtab.reviews.changeset.Review;
+import dev.trimtab.timeline.edit.TransactionJson;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

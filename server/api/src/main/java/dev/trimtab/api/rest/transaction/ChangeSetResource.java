@@ -1,6 +1,7 @@
 package dev.trimtab.api.rest.transaction;
 
-import static dev.trimtab.api.rest.http.Dtos.each;
+import static dev.trimtab.contract.Dtos.each;
+import static dev.trimtab.contract.Dtos.nullIfEmpty;
 
 import dev.trimtab.api.rest.call.Body;
 import dev.trimtab.api.rest.call.Call;
@@ -10,8 +11,13 @@ import dev.trimtab.api.rest.http.Problem;
 import dev.trimtab.api.rest.http.ProblemException;
 import dev.trimtab.api.rest.http.Problems;
 import dev.trimtab.api.rest.http.RequestAudit;
-import dev.trimtab.api.rest.http.WriteOptions;
 import dev.trimtab.api.rest.node.ModelRequest;
+import dev.trimtab.changes.Change;
+import dev.trimtab.changes.ChangeService;
+import dev.trimtab.changes.Drafts;
+import dev.trimtab.changes.Options;
+import dev.trimtab.changes.RefusedEditsException;
+import dev.trimtab.changes.What;
 import dev.trimtab.contract.reviews.ChangeSetDto;
 import dev.trimtab.contract.reviews.ChangeSetListDto;
 import dev.trimtab.contract.reviews.ChangeSetSummaryDto;
@@ -20,11 +26,10 @@ import dev.trimtab.contract.reviews.ReviewDto;
 import dev.trimtab.contract.reviews.ReviewsApi;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.CommitResult;
-import dev.trimtab.core.command.Consent;
 import dev.trimtab.core.command.MistakesException;
 import dev.trimtab.core.command.Notices;
 import dev.trimtab.core.command.Objection;
-import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
@@ -34,18 +39,22 @@ import dev.trimtab.reviews.changeset.ChangeSet;
 import dev.trimtab.reviews.changeset.ChangeSets;
 import dev.trimtab.reviews.changeset.ConflictsException;
 import dev.trimtab.reviews.changeset.Review;
-import dev.trimtab.southbound.service.PriorImports;
-import dev.trimtab.southbound.service.SmallEdits;
+import dev.trimtab.timeline.edit.EditGroups;
+import dev.trimtab.timeline.edit.TransactionJson;
 import io.javalin.http.Context;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** The caller's drafts: {@code /api/v1/change-sets}. */
-public record ChangeSetResource(ChangeSets sets, ChangeRequests changeRequests, Changes changes, WayBack wayBack) {
+public record ChangeSetResource(
+        ChangeSets sets,
+        ChangeRequests changeRequests,
+        ChangeService changes,
+        ChangeCodec codec,
+        TransactionService transactions) {
     public ChangeSetListDto list(Call<?> call) {
         Map<String, String> requests = changeRequests.ofChangeSets(call.principal());
         return new ChangeSetListDto(each(
@@ -64,21 +73,10 @@ public record ChangeSetResource(ChangeSets sets, ChangeRequests changeRequests, 
         Revision revision = call.query()
                 .revision("revision")
                 .orElseThrow(() -> Json.malformed("query parameter 'revision' is missing: the revision to restore"));
-        WayBack.Found way =
-                wayBack.find(principal, call.target(), revision, call.query().pathOrRoot("path"));
-        String id = sets.create(principal, "back to revision " + revision).id();
-        try {
-            explaining(() -> {
-                sets.add(id, way.command());
-                return id;
-            });
-        } catch (RuntimeException e) {
-            sets.discard(principal, id);
-            throw e;
-        }
-        call.ctx().header("Location", ReviewsApi.GET_CHANGE_SET.url(id));
-        return whole(call, sets.require(principal, id))
-                .withWarnings(way.warnings().isEmpty() ? null : way.warnings());
+        Drafts.Edited way = explaining(() -> changes.drafts()
+                .backTo(principal, call.target(), revision, call.query().pathOrRoot("path")));
+        call.ctx().header("Location", ReviewsApi.GET_CHANGE_SET.url(way.draft().id()));
+        return whole(call, way.draft()).withWarnings(nullIfEmpty(way.warnings()));
     }
 
     public ChangeSetDto get(Call<?> call) {
@@ -97,47 +95,21 @@ public record ChangeSetResource(ChangeSets sets, ChangeRequests changeRequests, 
     /** Adds operations, in the form of a transaction's. */
     public ChangeSetDto add(Call<?> call) {
         Context ctx = call.ctx();
-        var request = TransactionRequest.of(ctx.bodyAsBytes(), Media.ofBody(ctx).strict(), changes::checkCount, null);
-        if (!request.expected().isEmpty() || !request.comment().isEmpty() || request.verify() != null) {
+        var request = TransactionRequest.of(
+                Json.read(ctx.bodyAsBytes()), Media.ofBody(ctx).strict(), transactions::checkCount, null);
+        What.Transaction wanted = request.withTargets();
+        if (!wanted.expected().isEmpty() || !request.comment().isEmpty() || request.verify() != null) {
             throw Json.malformed("a draft takes 'operations' only; the comment is for the commit");
         }
-
-        if (!request.mistakes().isEmpty()) {
-            throw TransactionWrites.refusal(request, TransactionWrites.MALFORMED, List.of());
-        }
-        request = importFirst(call, request);
         try {
-            return whole(call, sets.add(call.principal(), call.param("id"), request.all()))
-                    .withWarnings(request.warnings().isEmpty() ? null : request.warnings());
-        } catch (MistakesException e) {
+            Drafts.Edited added = changes.drafts().add(call.principal(), call.param("id"), wanted, codec.options(call));
+            return whole(call, added.draft()).withWarnings(nullIfEmpty(added.warnings()));
+        } catch (RefusedEditsException e) {
             if (e.failure() instanceof Failure.Denied(String reason)) {
                 RequestAudit.note(ctx, reason);
             }
-            throw TransactionWrites.refusal(request, e.failure(), e.mistakes());
+            throw MistakeJson.refusal(e, request.unreadable());
         }
-    }
-
-    /** A draft commits an import only if each operation that needs one asks for it. Returns what is not skipped. */
-    private TransactionRequest importFirst(Call<?> call, TransactionRequest asked) {
-        Principal principal = call.principal();
-        var _ = sets.require(principal, call.param("id"));
-        ImportFirst first = changes.importFirst();
-        PriorImports.Plan plan = first.imports().of(principal, asked.edits(List.of()));
-        TransactionRequest request = asked.after(plan);
-        List<PriorImports.Import> needed = plan.imports();
-        List<Operation> unasked = request.all().stream()
-                .filter(request.imports().negate().and(SmallEdits::isRelative))
-                .toList();
-        List<PriorImports.Import> offered =
-                needed.isEmpty() ? needed : first.imports().offers(principal, unasked);
-        if (!offered.isEmpty()) {
-            throw ImportFirst.offering(
-                    offered, Problem.of(409, "conflict", "The device has more than the configuration", ""));
-        }
-        if (!needed.isEmpty()) {
-            var _ = first.commit(new Changes.Request(principal, List.of(), Map.of(), changes.options(call)), needed);
-        }
-        return request;
     }
 
     /** Takes out the changes at or below a path. */
@@ -164,7 +136,7 @@ public record ChangeSetResource(ChangeSets sets, ChangeRequests changeRequests, 
                 each(
                         new TreeMap<>(review.preview().changes()).entrySet(),
                         one -> TransactionJson.change(one.getKey(), one.getValue())),
-                changes.sentences());
+                codec.sentences().get());
         return checked(call.principal(), review).withGroups(groups.groups()).withSummary(groups.summary());
     }
 
@@ -176,47 +148,28 @@ public record ChangeSetResource(ChangeSets sets, ChangeRequests changeRequests, 
         List<Objection> objections = dryRun.map(CommitResult::objections).orElse(List.of());
         return ChangeSetJson.review(
                         review, objections, dryRun.map(CommitResult::notices).orElse(Notices.NONE))
-                .withEffects(changes.effects(principal, review.preview()))
-                .withPreviews(changes.previews(principal, review.preview().changes(), false))
+                .withEffects(TransactionJson.effects(transactions.previews().effects(principal, review.preview())))
+                .withPreviews(codec.previews().of(principal, review.preview().changes(), false))
                 .withObjections(TransactionJson.objections(objections))
                 .withApprovalRules(Referral.among(objections)
                         .map(needs -> ChangeRequestResource.rules(needs.rules()))
                         .orElse(null));
     }
 
-    /** Commits a change set. Its comment is that of the request, or else {@code usualComment}, or else its title. It has the options of the request, with {@code carried} and {@code noOverwrite}. */
-    public void commit(Call<?> call, String id, String usualComment, Consent carried, boolean noOverwrite) {
-        Principal principal = call.principal();
-        WriteOptions options = changes.options(call).allowing(carried).orNoOverwrite(noOverwrite);
-        var commit = new ChangeSets.Commit(
-                comment(call, options, usualComment),
-                options.idempotencyKey(),
-                options.dryRun(),
-                call.query().truth("force", false),
-                options.abandoned(),
-                options.confirmation(),
-                options.noOverwrite(),
-                options.consent());
-        CommitResult result = explaining(() -> Changes.orRequest(
-                options,
-                () -> sets.commit(
-                        options.author(principal),
-                        id,
-                        commit,
-                        made -> changes.undoneIfRefused(principal, made, options)),
-                () -> changeRequests
-                        .filing()
-                        .request(principal, id, commit.comment(), commit.consent(), commit.noOverwrite())));
-        changes.answerWithTransaction(call, result, options);
+    public void commit(Call<?> call) {
+        commit(call, new What.Draft(call.param("id"), call.query().truth("force", false)));
     }
 
-    static String comment(Call<?> call, WriteOptions options, String usual) {
-        String inBody = Body.read(call.ctx().bodyAsBytes(), ReviewsApi.COMMIT_CHANGE_SET)
+    /** Commits a draft or a change request. The body's comment comes before that of the options. */
+    void commit(Call<?> call, What what) {
+        Options options = codec.options(call);
+        String comment = Body.read(call.ctx().bodyAsBytes(), ReviewsApi.COMMIT_CHANGE_SET)
                 .commentOr("");
-        return Stream.of(inBody, options.comment())
-                .filter(one -> !one.isEmpty())
-                .findFirst()
-                .orElse(usual);
+        var change = new Change(
+                call.principal(),
+                what,
+                comment.isEmpty() ? options : options.on(options.terms().commented(comment)));
+        codec.sendCreated(call.ctx(), explaining(() -> changes.make(change)));
     }
 
     /** Answers conflicts and mistakes with all of their places. */

@@ -1,8 +1,8 @@
 package dev.trimtab.api.rest.transaction;
 
-import static dev.trimtab.api.rest.http.Dtos.each;
-import static dev.trimtab.api.rest.http.Dtos.nullIfEmpty;
-import static dev.trimtab.api.rest.http.Dtos.nullIfZero;
+import static dev.trimtab.contract.Dtos.each;
+import static dev.trimtab.contract.Dtos.nullIfEmpty;
+import static dev.trimtab.contract.Dtos.nullIfZero;
 
 import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.Json;
@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Commits that wait for their confirmation: {@code /api/v1/pending-commits}. */
-public record PendingCommitResource(ConfirmedCommits commits, ReadService reads, Changes changes) {
+public record PendingCommitResource(ConfirmedCommits commits, ReadService reads) {
     public PendingCommitsDto list(Call<?> call) {
         Predicate<Stream<String>> isSelected = ListChoice.selected(call, reads);
         List<PendingCommit> all = commits.all(call.principal()).stream()
@@ -37,23 +37,13 @@ public record PendingCommitResource(ConfirmedCommits commits, ReadService reads,
         commits.confirm(call.principal(), call.param("id"), target(call));
     }
 
-    public void cancel(Call<?> call) {
-        WriteOptions options = changes.options(call);
-        changes.answer(
-                call.ctx(),
-                call.principal(),
-                commits.cancel(call.principal(), call.param("id"), target(call)),
-                options,
-                200);
-    }
-
     public ApiPendingCommitDto extend(Call<?> call) {
         Duration within = WriteOptions.confirmWithin(call.query())
                 .orElseThrow(() -> Json.malformed("query parameter 'confirm-within' is missing: seconds from now"));
         return dto(commits.extend(call.principal(), new Confirmation(call.param("id"), within), target(call)));
     }
 
-    private static @Nullable TargetId target(Call<?> call) {
+    static @Nullable TargetId target(Call<?> call) {
         String name = call.query().text("target");
         return name == null ? null : ModelRequest.target(name);
     }

@@ -2,278 +2,184 @@ package dev.trimtab.api.rest.transaction;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.google.common.collect.HashMultimap;
-import com.google.common.collect.SetMultimap;
-import com.google.common.collect.Sets;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.api.rest.http.Json;
+import dev.trimtab.api.rest.http.Media;
+import dev.trimtab.api.rest.http.Query;
 import dev.trimtab.api.rest.node.ModelRequest;
+import dev.trimtab.changes.RefusedEditsException;
+import dev.trimtab.changes.What;
+import dev.trimtab.changes.Written;
+import dev.trimtab.contract.common.ApiViolationDto;
 import dev.trimtab.core.command.ListPosition;
 import dev.trimtab.core.command.Operation;
-import dev.trimtab.core.command.OperationsDigest;
-import dev.trimtab.core.target.Selector;
-import dev.trimtab.core.target.TargetSnapshot;
-import dev.trimtab.core.transaction.Expansion;
-import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.validation.Allocation;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
-import dev.trimtab.southbound.service.PriorImports;
-import dev.trimtab.southbound.service.SmallEdits;
+import io.javalin.http.Context;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The body of a POST of {@code /api/v1/transactions}.
  *
- * @param operations what each one stands for, by its number from 1; without those that could not be read
- * @param mistakes what is wrong with the others, by their numbers
- * @param expected revisions that targets must be at
- * @param isExpanded whether an operation has a selector, or a wildcard that was resolved
- * @param warnings of labels that no target has, and of targets in which a wildcard matches nothing
- * @param traits of the operations, by their numbers
- * @param valuePatterns the edits of leaf-lists that have wildcards, for each of their targets
+ * @param unreadable what is wrong with the operations that {@code what} lacks
  * @param verify the options of its verification; null for none
- * @param json its operations as they were written
  */
 public record TransactionRequest(
-        NavigableMap<Integer, List<Operation>> operations,
-        NavigableMap<Integer, List<String>> mistakes,
-        Map<TargetId, Revision> expected,
+        What.Edits what,
+        List<ApiViolationDto> unreadable,
         String comment,
-        boolean isExpanded,
-        List<String> warnings,
-        SetMultimap<Trait, Integer> traits,
-        List<Operation> valuePatterns,
-        @Nullable JsonNode verify,
-        JsonNode json) {
-    /** What can be said of an operation. */
-    public enum Trait {
-        /** It imports first what only a device has. */
-        IMPORTING,
-        SELECTOR,
-        /** It has a wildcard, or is to be left out where one would be. */
-        WILDCARD,
-        /** It leaves out some of what it has matched. */
-        SKIPPING
-    }
-
+        @Nullable JsonNode verify) {
+    private static final String GO_BACK = "go-back";
     private static final Set<String> MEMBERS = Set.of("operations", "revisions", "matched", "comment", "verify");
     private static final Set<String> OPERATION_MEMBERS =
             Set.of("operation", "target", "selector", "path", "value", "insert", "point", "import", "only-existing");
+    private static final Set<String> GO_BACK_MEMBERS = Set.of("target", "at", "from", "path");
 
     /**
-     * Reads a body.
+     * Reads a request's body.
      *
-     * @param strict whether values are RFC 7951 to the letter
      * @param checkCount refuses too many operations before one of them is looked at
-     * @param expansion null where selectors are refused and wildcards are left as they are
+     * @param draft the id of the draft on which it is tried; null for none
      * @throws dev.trimtab.engine.failure.FailureException with {@code Malformed} for what is wrong with anything but the operations
      */
-    static TransactionRequest of(byte[] text, boolean strict, IntConsumer checkCount, @Nullable Expansion expansion) {
-        return of(Json.read(text), strict, checkCount, expansion);
+    public static TransactionRequest of(Context ctx, IntConsumer checkCount, @Nullable String draft) {
+        JsonNode body = Json.read(ctx.bodyAsBytes());
+        if (!(body instanceof ObjectNode object && object.has(GO_BACK))) {
+            return of(body, Media.ofBody(ctx).strict(), checkCount, draft);
+        }
+        if (draft != null) {
+            throw Json.malformed("'go-back' cannot be tried on a draft");
+        }
+        return new TransactionRequest(back(object.remove(GO_BACK), body), List.of(), comment(body), body.get("verify"));
     }
 
-    static TransactionRequest of(JsonNode body, boolean strict, IntConsumer checkCount, @Nullable Expansion expansion) {
-        List<String> unknown = unknown(body, MEMBERS);
-        if (!unknown.isEmpty()) {
-            throw Json.malformed(unknown.getFirst());
-        }
+    static TransactionRequest of(JsonNode body, boolean strict, IntConsumer checkCount, @Nullable String draft) {
+        requireKnown(body);
         JsonNode list = body.path("operations");
         if (!list.isArray() || list.isEmpty()) {
             throw Json.malformed("'operations' is no list of one operation at least");
         }
         checkCount.accept(list.size());
-        NavigableMap<Integer, List<Operation>> operations = new TreeMap<>();
-        List<String> warnings = new ArrayList<>();
-        boolean isExpanded = false;
-        NavigableMap<Integer, List<String>> mistakes = new TreeMap<>();
-        SetMultimap<Trait, Integer> traits = HashMultimap.create();
-        List<Operation> valuePatterns = new ArrayList<>();
-        int number = 0;
-        for (JsonNode json : list) {
-            number++;
-            List<String> wrong = unknown(json, OPERATION_MEMBERS);
-            Operation operation = operation(json, strict, wrong);
-            List<Operation> own = operation == null ? List.of() : withMove(operation, json, wrong);
-            if (json.has("import") && !json.path("import").isBoolean()) {
-                wrong.add("'import' is neither true nor false");
-            } else if (json.path("import").asBoolean()) {
-                traits.put(Trait.IMPORTING, number);
-            }
-            if (json.has("only-existing")
-                    && !(json.path("only-existing").isBoolean() && operation instanceof Operation.Values)) {
-                wrong.add("'only-existing' is true or false, and only for add and remove");
-            } else if (json.path("only-existing").asBoolean()) {
-                traits.put(Trait.WILDCARD, number);
-            }
-            if (operation == null || !wrong.isEmpty()) {
-                mistakes.put(number, wrong);
-            } else if (!json.has("selector") && (expansion == null || !Expansion.hasWildcard(operation))) {
-                operations.put(number, own);
-            } else if (expansion == null) {
-                throw Json.malformed("only a transaction takes a 'selector'; here an operation needs a 'target'");
-            } else {
-                Expansion.refusePatterns(operation.path());
-                List<TargetId> targets = json.has("selector")
-                        ? expansion.select(Selector.parse(json.path("selector").asText()))
-                        : List.of(operation.target());
-                if (operation instanceof Operation.Values edit && Expansion.hasWildcard(edit)) {
-                    targets.forEach(target -> valuePatterns.add(
-                            new Operation.Values(target, edit.path(), edit.value(), edit.isRemoval())));
-                }
-                List<Operation> all = expand(operation, targets, expansion, warnings);
-                own.stream().skip(1).forEach(move -> all.addAll(expand(move, targets, expansion, new ArrayList<>())));
-                operations.put(number, all);
-                isExpanded = true;
-                if (json.has("selector")) {
-                    traits.put(Trait.SELECTOR, number);
-                }
-                if (Expansion.hasWildcard(operation)) {
-                    traits.put(Trait.WILDCARD, number);
-                }
+        List<Written> written = new ArrayList<>();
+        List<ApiViolationDto> unreadable = new ArrayList<>();
+        for (int number = 1; number <= list.size(); number++) {
+            List<String> wrong = unknown(list.get(number - 1), OPERATION_MEMBERS);
+            written(number, list.get(number - 1), strict, wrong).ifPresent(written::add);
+            for (String reason : wrong) {
+                unreadable.add(new ApiViolationDto("malformed", reason).withOperation(number));
             }
         }
-        if (expansion != null) {
-            warnings.addAll(0, expansion.warnings());
+        var what = new What.Transaction(
+                written, unreadable.isEmpty(), revisions(body.path("revisions")), matched(body), draft);
+        return new TransactionRequest(what, unreadable, comment(body), body.get("verify"));
+    }
+
+    /** Returns empty, with the reasons in {@code wrong}, for what is no operation. */
+    private static Optional<Written> written(int number, JsonNode json, boolean strict, List<String> wrong) {
+        Operation operation = operation(json, strict, wrong);
+        ListPosition position = operation == null ? null : positionAfter(operation, json, wrong);
+        if (json.has("import") && !json.path("import").isBoolean()) {
+            wrong.add("'import' is neither true nor false");
         }
-        var request = new TransactionRequest(
-                operations,
-                mistakes,
+        if (json.has("only-existing")
+                && !(json.path("only-existing").isBoolean() && operation instanceof Operation.Values)) {
+            wrong.add("'only-existing' is true or false, and only for add and remove");
+        }
+        return operation == null || !wrong.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Written(
+                        number,
+                        operation,
+                        position,
+                        json.path("selector").textValue(),
+                        json.path("import").asBoolean(),
+                        json.path("only-existing").asBoolean()));
+    }
+
+    private static What.Back back(JsonNode wanted, JsonNode body) {
+        if (body.has("operations")
+                || !wanted.has("target")
+                || !(wanted.has("at") || wanted.has("from"))
+                || !wanted.propertyStream()
+                        .allMatch(one -> GO_BACK_MEMBERS.contains(one.getKey())
+                                && one.getValue().isTextual())) {
+            throw Json.malformed(
+                    "'go-back' stands in place of 'operations'. It has the texts 'target', and 'at' or 'from' or both, and perhaps 'path'");
+        }
+        requireKnown(body);
+        String target = wanted.path("target").asText();
+        return new What.Back(
+                ModelRequest.target(target),
+                ModelRequest.target(wanted.path("from").asText(target)),
+                wanted.has("at") ? time(wanted.path("at").asText()) : null,
+                Query.path("path", wanted.path("path").asText("/")),
                 revisions(body.path("revisions")),
-                comment(body),
-                isExpanded,
-                warnings,
-                traits,
-                valuePatterns,
-                body.get("verify"),
-                list);
-        if (body.has("matched")
-                && mistakes.isEmpty()
-                && !body.path("matched").asText().equals(request.matched())) {
-            throw new Failure.FailedPrecondition(
-                            "the selectors or wildcards match other targets or entries than in the dry run. Preview the change again")
-                    .asException();
+                matched(body));
+    }
+
+    private static Instant time(String text) {
+        try {
+            return OffsetDateTime.parse(text).toInstant();
+        } catch (DateTimeParseException _) {
+            throw Json.malformed("'at' is '" + text + "', not a time such as 2026-11-21T10:00:00Z");
         }
-        return request;
     }
 
-    private static List<Operation> expand(
-            Operation operation, List<TargetId> targets, Expansion expansion, List<String> warnings) {
-        List<Operation> all = new ArrayList<>();
-        List<TargetId> unmatched = new ArrayList<>();
-        for (TargetId target : targets) {
-            if (!all.addAll(expansion.of(operation.at(target, operation.path())))) {
-                unmatched.add(target);
-            }
+    private static @Nullable String matched(JsonNode body) {
+        return body.has("matched") ? body.path("matched").asText() : null;
+    }
+
+    /** Returns the operations of a request in which each has to name its target. */
+    What.Transaction withTargets() {
+        if (what instanceof What.Transaction all && all.written().stream().allMatch(one -> one.selector() == null)) {
+            return all;
         }
-        if (!unmatched.isEmpty()) {
-            String sentence = operation.path()
-                    + (operation instanceof Operation.Values ? " matches no imported leaf-list" : " matches no entry")
-                    + " in target " + unmatched.getFirst();
-            if (all.isEmpty()) {
-                throw new Failure.NotFound(
-                                sentence + (unmatched.size() > 1 ? " and " + (unmatched.size() - 1) + " more" : ""))
-                        .asException();
-            }
-            warnings.add(sentence
-                    + unmatched.stream().skip(1).map(target -> ", " + target).collect(Collectors.joining()));
+        throw Json.malformed("only a transaction takes a 'selector'; here an operation needs a 'target'");
+    }
+
+    /** Calls the service, and answers a refusal of the operations with everything that is wrong, in their order. */
+    public <T> T explaining(Supplier<T> call) {
+        try {
+            return call.get();
+        } catch (RefusedEditsException e) {
+            throw MistakeJson.refusal(e, unreadable);
         }
-        return all;
-    }
-
-    /** The plain operations, in their order. */
-    List<Operation> all() {
-        return operations.values().stream().flatMap(List::stream).toList();
-    }
-
-    /** Selects those of {@link #all} that import first what only a device has. */
-    Predicate<Operation> imports() {
-        return with(Trait.IMPORTING);
-    }
-
-    private Predicate<Operation> with(Trait trait) {
-        Set<Operation> all = Sets.newIdentityHashSet();
-        traits.get(trait).forEach(number -> all.addAll(operations.getOrDefault(number, List.of())));
-        return all::contains;
-    }
-
-    /** Its operations, after those of a draft. */
-    SmallEdits edits(List<Operation> drafts) {
-        return new SmallEdits(
-                Stream.concat(drafts.stream(), all().stream()).toList(),
-                imports(),
-                with(Trait.SELECTOR),
-                with(Trait.WILDCARD),
-                valuePatterns);
-    }
-
-    /** Returns this request without what a plan skips, and with its warnings. It is refused if nothing is left. */
-    TransactionRequest after(PriorImports.Plan plan) {
-        NavigableMap<Integer, List<Operation>> rest = new TreeMap<>();
-        SetMultimap<Trait, Integer> more = HashMultimap.create(traits);
-        operations.forEach((number, plain) -> {
-            List<Operation> standing =
-                    plain.stream().filter(one -> !plan.skipped().contains(one)).toList();
-            if (standing.size() < plain.size()) {
-                more.put(Trait.SKIPPING, number);
-            }
-            if (!standing.stream().allMatch(Operation.Require.class::isInstance)) {
-                rest.put(number, standing);
-            }
-        });
-        if (rest.isEmpty()) {
-            throw new Failure.FailedPrecondition(String.join("; ", plan.warnings())).asException();
-        }
-        return new TransactionRequest(
-                rest,
-                mistakes,
-                expected,
-                comment,
-                isExpanded,
-                Stream.concat(warnings.stream(), plan.warnings().stream()).toList(),
-                more,
-                valuePatterns,
-                verify,
-                json);
-    }
-
-    /** Returns this request as the way back that was found for a configuration. */
-    TransactionRequest goingBack(TargetSnapshot present, List<String> remarks) {
-        Map<TargetId, Revision> revisions = new HashMap<>(expected);
-        revisions.putIfAbsent(present.target(), present.revision());
-        return new TransactionRequest(
-                operations, mistakes, revisions, comment, false, remarks, traits, valuePatterns, verify, json);
-    }
-
-    /** Stands for the targets and entries that it has matched. */
-    String matched() {
-        return OperationsDigest.of(all());
     }
 
     /** The operations of a body that is only tried out; there may be none. One that cannot be read is refused. */
     public static List<Operation> operations(byte[] text, IntConsumer checkCount) {
-        if (Json.read(text).get("operations") instanceof ArrayNode none && none.isEmpty()) {
+        JsonNode body = Json.read(text);
+        if (body.get("operations") instanceof ArrayNode none && none.isEmpty()) {
             return List.of();
         }
-        TransactionRequest request = of(text, false, checkCount, null);
-        if (!request.mistakes().isEmpty()) {
+        What.Transaction all = of(body, false, checkCount, null).withTargets();
+        if (!all.isWhole()) {
             throw Json.malformed("an operation cannot be read; a dry run says what is wrong with it");
         }
-        return request.all();
+        return all.written().stream().flatMap(one -> one.operations().stream()).toList();
+    }
+
+    private static void requireKnown(JsonNode body) {
+        List<String> unknown = unknown(body, MEMBERS);
+        if (!unknown.isEmpty()) {
+            throw Json.malformed(unknown.getFirst());
+        }
     }
 
     private static List<String> unknown(JsonNode object, Collection<String> known) {
@@ -314,7 +220,10 @@ public record TransactionRequest(
             case "replace" -> new Operation.Replace(target, path, value);
             case "delete" -> new Operation.Delete(target, path);
             case "add", "remove" -> new Operation.Values(target, path, value, kind.equals("remove"));
-            case "move" -> move(target, path, json, wrong);
+            case "move" -> {
+                ListPosition position = position(json, wrong);
+                yield position == null ? null : new Operation.Move(target, path, position);
+            }
             default -> {
                 wrong.add("'operation' is '" + kind
                         + "', not create, update, replace, delete, add, remove, move or allocate");
@@ -323,24 +232,21 @@ public record TransactionRequest(
         };
     }
 
-    /** An entry that is written with a position is moved there afterwards. */
-    private static List<Operation> withMove(Operation operation, JsonNode json, List<String> wrong) {
+    /** An entry that is written with a position is moved there afterwards. Returns null for any other operation. */
+    private static @Nullable ListPosition positionAfter(Operation operation, JsonNode json, List<String> wrong) {
         if (operation instanceof Operation.Move || !(json.has("insert") || json.has("point"))) {
-            return List.of(operation);
+            return null;
         }
         if (operation.value() == null || (operation instanceof Operation.Values edit && edit.isRemoval())) {
             wrong.add(
                     "'insert' and 'point' are for an entry of a list that is created, updated, replaced or moved, and for added values");
         }
-        return Stream.concat(
-                        Stream.of(operation),
-                        Stream.ofNullable(move(operation.target(), operation.path(), json, wrong)))
-                .toList();
+        return position(json, wrong);
     }
 
-    private static @Nullable Operation move(TargetId target, Path path, JsonNode json, List<String> wrong) {
+    private static @Nullable ListPosition position(JsonNode json, List<String> wrong) {
         try {
-            return new Operation.Move(target, path, ListPosition.of(json));
+            return ListPosition.of(json);
         } catch (IllegalArgumentException e) {
             wrong.add(String.valueOf(e.getMessage()));
             return null;

@@ -1,12 +1,11 @@
 package dev.trimtab.api.rest.transaction;
 
-import static dev.trimtab.api.rest.http.Dtos.each;
-import static dev.trimtab.api.rest.http.Dtos.nullIfZero;
+import static dev.trimtab.contract.Dtos.each;
+import static dev.trimtab.contract.Dtos.nullIfZero;
 
 import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Query;
-import dev.trimtab.api.rest.http.WriteOptions;
 import dev.trimtab.api.rest.node.ModelRequest;
 import dev.trimtab.contract.transactions.OldestTransactionDto;
 import dev.trimtab.contract.transactions.TransactionDto;
@@ -14,13 +13,14 @@ import dev.trimtab.contract.transactions.TransactionPageDto;
 import dev.trimtab.core.log.history.History;
 import dev.trimtab.core.log.history.HistoryFilter;
 import dev.trimtab.core.read.ReadService;
+import dev.trimtab.timeline.edit.TransactionJson;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
 /** The history: {@code /api/v1/transactions}. */
-public record TransactionResource(History history, ReadService reads, TransactionJson json, Changes changes) {
+public record TransactionResource(History history, ReadService reads, TransactionJson json) {
     public static final String HEADER = "Trimtab-Transaction";
 
     private static final int LIMIT_DEFAULT = 50;
@@ -29,13 +29,6 @@ public record TransactionResource(History history, ReadService reads, Transactio
         History.Entry entry = history.require(call.principal(), index(call));
         OptionalLong undo = history.undoOf(entry);
         return json.entry(entry, true).withTakenBackBy(undo.isPresent() ? undo.getAsLong() : null);
-    }
-
-    /** Undoes a transaction with another one. */
-    public void rollBack(Call<?> call) {
-        WriteOptions options = changes.options(call);
-        changes.answer(
-                call.ctx(), call.principal(), changes.rollBack(call.principal(), index(call), options), options, 200);
     }
 
     /** The transaction that the path of a request names. */

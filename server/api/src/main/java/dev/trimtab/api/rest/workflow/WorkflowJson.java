@@ -1,12 +1,11 @@
 package dev.trimtab.api.rest.workflow;
 
-import static dev.trimtab.api.rest.http.Dtos.each;
-import static dev.trimtab.api.rest.http.Dtos.nullIfEmpty;
-import static dev.trimtab.api.rest.http.Dtos.nullIfFalse;
-import static dev.trimtab.api.rest.http.Dtos.nullIfZero;
-import static dev.trimtab.api.rest.http.Dtos.word;
+import static dev.trimtab.contract.Dtos.each;
+import static dev.trimtab.contract.Dtos.nullIfEmpty;
+import static dev.trimtab.contract.Dtos.nullIfFalse;
+import static dev.trimtab.contract.Dtos.nullIfZero;
+import static dev.trimtab.contract.Dtos.word;
 
-import dev.trimtab.api.rest.transaction.TransactionJson;
 import dev.trimtab.contract.common.OperationDto;
 import dev.trimtab.contract.workflows.WorkflowBranchDto;
 import dev.trimtab.contract.workflows.WorkflowDto;
@@ -17,6 +16,7 @@ import dev.trimtab.contract.workflows.WorkflowStepDto;
 import dev.trimtab.contract.workflows.WorkflowTaskDto;
 import dev.trimtab.contract.workflows.WorkflowTransactionDto;
 import dev.trimtab.contract.workflows.WorkflowWaitingDto;
+import dev.trimtab.timeline.edit.TransactionJson;
 import dev.trimtab.workflow.Effect;
 import dev.trimtab.workflow.EventFilter;
 import dev.trimtab.workflow.Outline;

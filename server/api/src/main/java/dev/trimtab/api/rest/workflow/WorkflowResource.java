@@ -1,12 +1,10 @@
 package dev.trimtab.api.rest.workflow;
 
-import static dev.trimtab.api.rest.http.Dtos.each;
+import static dev.trimtab.contract.Dtos.each;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.Json;
-import dev.trimtab.api.rest.http.Problem;
-import dev.trimtab.api.rest.http.ProblemException;
 import dev.trimtab.api.rest.http.RequestAudit;
 import dev.trimtab.api.rest.http.WriteOptions;
 import dev.trimtab.contract.workflows.CancelledInstancesDto;
@@ -65,18 +63,10 @@ public record WorkflowResource(Workflows workflows) {
                 : workflows
                         .starter()
                         .startOnce(key, principal, name, version, input, terms)
-                        .orElseThrow(WorkflowResource::keyReused);
+                        .orElseThrow(() -> new Failure.KeyReused(key, 0).asException());
         RequestAudit.note(ctx, "instance " + instance.id());
         ctx.status(201).header("Location", WorkflowsApi.GET_WORKFLOW_INSTANCE.url(instance.id()));
         return WorkflowJson.summary(instance).toJson();
-    }
-
-    public static ProblemException keyReused() {
-        return new ProblemException(Problem.of(
-                422,
-                "key-reused",
-                "The idempotency key stands for another change",
-                "the idempotency key has started an instance with another workflow, version or input"));
     }
 
     public CancelledInstancesDto cancelFailed(Call<ReasonDto> call) {

@@ -15,7 +15,7 @@ class ImportWarningsTest {
         var entry = new BrokenRules.Entry(
                 "leafref:/vlan", new Violation(Path.parse("/vlan"), "leafref", null, "missing", null));
 
-        assertThat(ImportResource.byRule(
+        assertThat(TakeoverResource.byRule(
                         new BrokenRules(List.of(entry, entry), Map.of("leafref:/vlan", 1200, "must:/mtu", 1))))
                 .containsExactly(
                         "breaks a rule 1200 times: /vlan: missing (leafref:/vlan)", "breaks a rule (must:/mtu)");

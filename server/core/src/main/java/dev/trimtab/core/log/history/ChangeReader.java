@@ -3,6 +3,7 @@ package dev.trimtab.core.log.history;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Streams;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.target.Models;
@@ -124,7 +125,7 @@ public final class ChangeReader {
      */
     public Optional<Transaction> undoneAutomatically(History.Entry entry) {
         return entry.transaction().targets().entrySet().stream()
-                .filter(one -> one.getValue().lineage().isAutomatic())
+                .filter(one -> one.getValue().lineage().is(Lineage.Mark.AUTOMATIC))
                 .findFirst()
                 .flatMap(one -> Streams.stream(new TargetLog(
                                 store, one.getKey(), entry.transaction().index()))

@@ -1,6 +1,6 @@
 package dev.trimtab.feature.alarms;
 
-import static dev.trimtab.api.rest.http.Dtos.each;
+import static dev.trimtab.contract.Dtos.each;
 
 import dev.trimtab.core.feed.Binds;
 import dev.trimtab.core.feed.Setting;

@@ -6,6 +6,7 @@ import dev.trimtab.access.ownership.Ownership;
 import dev.trimtab.api.feature.Feature;
 import dev.trimtab.api.rest.RestApi;
 import dev.trimtab.api.rest.Router;
+import dev.trimtab.changes.ChangeService;
 import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.connections.proxy.Proxies;
 import dev.trimtab.contract.gitops.GitopsApi;
@@ -46,6 +47,7 @@ public final class GitOpsFeature implements Feature {
     /** @param clones gets a cache of each repository */
     public GitOpsFeature(
             Kernel kernel,
+            ChangeService changes,
             Ownership ownership,
             ChangeRequests changeRequests,
             PastService past,
@@ -64,6 +66,7 @@ public final class GitOpsFeature implements Feature {
                 kernel.store(),
                 kernel.targets(),
                 kernel.transactions(),
+                changes,
                 changeRequests,
                 past,
                 authorities,
@@ -119,7 +122,7 @@ public final class GitOpsFeature implements Feature {
     @Override
     public void routes(RestApi api) {
         Router routes = api.routes();
-        var plans = new PlanResource(reads, gitOps, api.changes());
+        var plans = new PlanResource(reads, gitOps, api.changes(), api.codec());
         routes.answer(GitopsApi.EXPORT_FILES, plans::export);
         routes.answer(GitopsApi.DIVIDE_EXPORT, plans::exportParts);
         routes.answer(GitopsApi.MAKE_PLAN, plans::plan);

@@ -1,6 +1,6 @@
 package dev.trimtab.feature.links;
 
-import static dev.trimtab.api.rest.http.Dtos.each;
+import static dev.trimtab.contract.Dtos.each;
 
 import com.google.common.base.Strings;
 import dev.trimtab.api.platform.FeaturePorts;

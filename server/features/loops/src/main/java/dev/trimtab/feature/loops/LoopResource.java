@@ -1,12 +1,11 @@
 package dev.trimtab.feature.loops;
 
-import static dev.trimtab.api.rest.http.Dtos.each;
+import static dev.trimtab.contract.Dtos.each;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.transaction.ChangeSetJson;
-import dev.trimtab.api.rest.transaction.TransactionJson;
 import dev.trimtab.contract.Wire;
 import dev.trimtab.contract.loops.LoopHoldDto;
 import dev.trimtab.contract.loops.LoopRefusalDto;
@@ -17,6 +16,7 @@ import dev.trimtab.core.log.history.History;
 import dev.trimtab.core.log.history.HistoryFilter;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.timeline.edit.TransactionJson;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;

@@ -2,13 +2,14 @@ package dev.trimtab.feature.roc;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.api.rest.call.Call;
-import dev.trimtab.api.rest.data.OtherVersionWrites;
 import dev.trimtab.api.rest.http.Json;
-import dev.trimtab.api.rest.http.RestSettings;
-import dev.trimtab.api.rest.http.WriteOptions;
 import dev.trimtab.api.rest.node.Configurations;
 import dev.trimtab.api.rest.node.ModelRequest;
-import dev.trimtab.api.rest.transaction.Changes;
+import dev.trimtab.api.rest.transaction.ChangeCodec;
+import dev.trimtab.changes.Change;
+import dev.trimtab.changes.ChangeService;
+import dev.trimtab.changes.Options;
+import dev.trimtab.changes.What;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.read.VisibleTarget;
@@ -48,15 +49,13 @@ public final class AetherPatchResource {
             "transaction-info-110");
 
     private final Configurations configurations;
-    private final OtherVersionWrites writes;
-    private final Changes changes;
-    private final RestSettings settings;
+    private final ChangeService changes;
+    private final ChangeCodec codec;
 
-    public AetherPatchResource(Configurations configurations, Changes changes, RestSettings settings) {
+    public AetherPatchResource(Configurations configurations, ChangeService changes, ChangeCodec codec) {
         this.configurations = configurations;
-        this.writes = new OtherVersionWrites(configurations, changes);
         this.changes = changes;
-        this.settings = settings;
+        this.codec = codec;
     }
 
     public void patch(Call<?> call) {
@@ -65,26 +64,25 @@ public final class AetherPatchResource {
         requireKnown(body, MEMBERS, "the patch");
         JsonNode extensions = body.path("Extensions");
         requireKnown(extensions, EXTENSIONS, "Extensions");
-        WriteOptions options = options(call, extensions);
+        Options options = options(call, extensions);
         Map<TargetId, ModelId> versions = new HashMap<>();
         Map<TargetId, AetherPatch> patches = patches(principal, body, versions);
         List<Operation> operations = patches.values().stream()
                 .flatMap(patch -> patch.operations().stream())
                 .toList();
-        var request = new Changes.Request(principal, operations, Map.of(), options);
-        patches.forEach((target, patch) -> failIfInvalid(target, patch.violations(), request, versions));
-        changes.answer(call.ctx(), principal, writes.commit(request, versions), options, 200);
+        var request = new Change(principal, new What.InVersions(operations, Map.of(), versions), options);
+        patches.forEach((target, patch) -> failIfInvalid(target, patch.violations(), request));
+        codec.send(call.ctx(), changes.make(request), 200);
     }
 
     /** What is wrong with identifiers is told with everything else that is wrong, which a dry run finds. */
-    private void failIfInvalid(
-            TargetId target, List<Violation> identifiers, Changes.Request request, Map<TargetId, ModelId> versions) {
+    private void failIfInvalid(TargetId target, List<Violation> identifiers, Change request) {
         if (identifiers.isEmpty()) {
             return;
         }
         List<Violation> violations = new ArrayList<>(identifiers);
         try {
-            writes.commit(request.dryRun(), versions);
+            var _ = changes.make(request.asDryRun());
         } catch (FailureException e) {
             if (e.failure() instanceof Failure.Invalid(TargetId other, var found) && other.equals(target)) {
                 violations.addAll(found);
@@ -105,13 +103,13 @@ public final class AetherPatchResource {
     }
 
     /** Strategy 1 is synchronous; the change's name is its comment. */
-    private WriteOptions options(Call<?> call, JsonNode extensions) {
-        WriteOptions options = changes.options(call);
-        if (options.comment().isEmpty()) {
-            options = options.commented(extensions.path("change-name-100").asText(""));
-        }
+    private Options options(Call<?> call, JsonNode extensions) {
+        Options options = codec.options(call)
+                .orCommented(extensions.path("change-name-100").asText(""));
         boolean synchronous = extensions.path("transaction-strategy-111").asInt(0) == 1;
-        return synchronous && options.patience().isEmpty() ? options.waiting(settings.waitDefault()) : options;
+        return synchronous && options.patience() == null
+                ? options.waiting(codec.settings().waitDefault())
+                : options;
     }
 
     /** @param versions gets the version that the objects of a target are written for, if the target has another one */

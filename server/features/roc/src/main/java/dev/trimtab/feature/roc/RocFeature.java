@@ -47,7 +47,7 @@ public record RocFeature(
     public void routes(RestApi api) {
         api.use(new RocDialect(new RocValues(api.configurations(), picks)));
         Router routes = api.routes();
-        var patches = new AetherPatchResource(api.configurations(), api.changes(), api.settings());
+        var patches = new AetherPatchResource(api.configurations(), api.changes(), api.codec());
         Handler patch = routes.handle(RocApi.PATCH_AETHER, patches::patch);
         Map<Endpoint<?, ?>, Handler> aliases = Map.of(
                 RocApi.PATCH_AETHER, RocTransactions.answeringId(patch),

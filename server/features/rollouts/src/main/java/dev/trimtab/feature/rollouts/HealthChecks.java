@@ -5,7 +5,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.Sets;
 import com.google.common.collect.Streams;
 import dev.trimtab.api.platform.Suspensions;
-import dev.trimtab.api.rest.transaction.TransactionWrites;
+import dev.trimtab.changes.DeferredChanges;
+import dev.trimtab.changes.How;
 import dev.trimtab.contract.rollouts.VerificationDto;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Action;
@@ -39,11 +40,12 @@ record HealthChecks(Kernel kernel, Subjects subjects) {
     }
 
     /** An order with what its health check has to know. Refuses what no undo could take back, or may take back. */
-    Order prepared(Principal author, Order order, TransactionWrites.Tried tried, boolean isOneWave, boolean isNow) {
+    Order prepared(Principal author, Order order, How.Deferred how, DeferredChanges.Tried tried) {
+        boolean isOneWave = !(how instanceof How.InWaves);
         CommitResult result = tried.result();
         Set<TargetId> changed =
                 Sets.union(result.targets().keySet(), result.hidden().keySet());
-        JsonNode verify = tried.request().verify();
+        JsonNode verify = how.verify();
         String watch = verify == null ? "" : HealthGate.of(verify).watch();
         Order next = order.watching(new Order.Watch(
                 verify == null ? null : verify.<ObjectNode>deepCopy().without("watch"),
@@ -62,7 +64,7 @@ record HealthChecks(Kernel kernel, Subjects subjects) {
         }
         List<String> away = OnTargets.names(
                 subject.members().stream().filter(Member::isAbsent).toList());
-        if (isOneWave && isNow && !away.isEmpty()) {
+        if (isOneWave && how.start() == null && !away.isEmpty()) {
             throw refusal(HealthCheck.names(away) + " would not get it now: "
                     + subject.member(away.getFirst()).orElseThrow().reason());
         }
@@ -98,7 +100,7 @@ record HealthChecks(Kernel kernel, Subjects subjects) {
                         .isPresent());
     }
 
-    private void requireUndoable(TransactionWrites.Tried tried) {
+    private void requireUndoable(DeferredChanges.Tried tried) {
         CommitResult result = tried.result();
         result.targets().forEach((target, change) -> {
             if (suspensions(target)
@@ -122,7 +124,7 @@ record HealthChecks(Kernel kernel, Subjects subjects) {
     }
 
     /** Looks at what works now. Refuses an order of which nothing could be watched. Blocks. */
-    Plan plan(Principal reader, Order order, TransactionWrites.Tried tried, Occasion occasion) {
+    Plan plan(Principal reader, Order order, CommitResult tried, Occasion occasion) {
         Verifier verifier = subject(reader, order).verifier().orElse(null);
         if (verifier == null) {
             return Plan.NONE;
@@ -137,8 +139,8 @@ record HealthChecks(Kernel kernel, Subjects subjects) {
                                     .map(gap -> ". Not watched " + gap)
                                     .collect(Collectors.joining()));
         }
-        Changes changes = Changes.of(
-                List.of(tried.result().targets()), subjects.verifications.backends(), UnaryOperator.identity());
+        Changes changes =
+                Changes.of(List.of(tried.targets()), subjects.verifications.backends(), UnaryOperator.identity());
         return new Plan(
                 report.watched(baseline, verifier.gate()),
                 unwatched,
@@ -168,6 +170,11 @@ record HealthChecks(Kernel kernel, Subjects subjects) {
         return shown(reader, subjects.verifications.find(transaction))
                 .orElseThrow(() ->
                         new Failure.NotFound("transaction " + transaction + " has no verification").asException());
+    }
+
+    /** Returns the first loss that the verification of a transaction has found and the reader may see. */
+    Optional<String> firstLoss(Principal reader, long transaction) {
+        return subjects.verifications.find(transaction).flatMap(new HealthReport(kernel.reads(), reader)::firstLoss);
     }
 
     /** Whether the waves of a rollout are verified. */

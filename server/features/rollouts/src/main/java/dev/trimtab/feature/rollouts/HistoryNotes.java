@@ -1,10 +1,10 @@
 package dev.trimtab.feature.rollouts;
 
-import dev.trimtab.api.platform.StagedChanges;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.feature.rollouts.health.HealthReport;
 import dev.trimtab.feature.rollouts.health.Verification;
+import dev.trimtab.timeline.StagedChanges;
 import dev.trimtab.workflow.runtime.Instance;
 import dev.trimtab.workflow.runtime.WorkflowRun;
 import dev.trimtab.workflow.runtime.Workflows;

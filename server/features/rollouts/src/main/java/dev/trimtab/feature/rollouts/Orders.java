@@ -6,8 +6,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Ascii;
 import com.google.common.collect.Maps;
 import dev.trimtab.api.platform.TemplateVersions;
-import dev.trimtab.api.rest.transaction.TransactionRequest;
-import dev.trimtab.api.rest.transaction.TransactionWrites;
+import dev.trimtab.changes.DeferredChanges;
+import dev.trimtab.changes.Part;
+import dev.trimtab.changes.Written;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Check;
@@ -17,15 +18,20 @@ import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Consent;
 import dev.trimtab.core.command.DestructiveEffect;
-import dev.trimtab.core.command.ListPosition;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.transaction.Expansion;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.json.JsonWriter;
+import dev.trimtab.engine.json.Mask;
 import dev.trimtab.engine.json.SecretKeys;
+import dev.trimtab.engine.json.ValueReader;
 import dev.trimtab.engine.schema.Content;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.model.Value;
 import dev.trimtab.workflow.Effect;
 import dev.trimtab.workflow.runtime.Configurations;
 import dev.trimtab.workflow.runtime.Instances;
@@ -41,9 +47,9 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /** Makes orders of requests. Each is tried on all its members at once, so that the last wave is not the first to be refused. */
 record Orders(Kernel kernel, Subjects subjects) {
@@ -52,78 +58,105 @@ record Orders(Kernel kernel, Subjects subjects) {
     /** An instance needs the rest of its room for its steps. */
     private static final int INPUT_BYTES_MAX = Instances.BYTES_MAX - (56 << 10);
 
-    /** @param operations of the request's body, with their selectors and wildcards */
-    Order ofChange(
-            Principal author,
-            JsonNode operations,
-            TransactionWrites.Tried tried,
-            String policy,
-            String comment,
-            Consent consent) {
+    Order ofChange(Principal author, DeferredChanges.Tried tried, String policy, Consent consent) {
         Set<String> members = new TreeSet<>();
         tried.result().targets().forEach((target, change) -> {
             if (!change.isOnlyRendered()) {
                 members.add(target.value());
             }
         });
-        List<Order.Operation> all = new ArrayList<>();
-        tried.request().operations().forEach((number, plain) -> {
-            if (plain.getFirst().target().equals(TargetId.SYSTEM)) {
-                throw Planner.refusal(
-                        "a change of system cannot go out in waves, or be verified; make it in a transaction of its own");
-            }
-            JsonNode one = operations.path(number - 1);
-            // A wave would match the skipped entries again, so an operation that skips some names the others.
-            boolean isSkipping = tried.request().traits().containsEntry(TransactionRequest.Trait.SKIPPING, number);
-            Map<String, Set<String>> byPath = plain.stream()
-                    .filter(operation -> !(operation instanceof Operation.Require)
-                            && members.contains(operation.target().value()))
-                    .collect(Collectors.groupingBy(
-                            operation -> isSkipping
-                                    ? operation.path().toString()
-                                    : one.path("path").asText(),
-                            TreeMap::new,
-                            Collectors.mapping(operation -> operation.target().value(), Collectors.toSet())));
-            BiConsumer<String, @Nullable String> add =
-                    (kind, value) -> byPath.forEach((at, targets) -> all.add(new Order.Operation(
-                            kind,
-                            at,
-                            value,
-                            targets.equals(members) ? Set.of() : targets,
-                            one.path("selector").textValue())));
-            if (!one.path("operation").asText().equals("move")) {
-                add.accept(
-                        one.path("operation").asText(),
-                        one.has("value") ? one.path("value").toString() : null);
-            }
-            if (one.has("insert")) {
-                add.accept("move", ListPosition.of(one).json());
-            }
-        });
-        JsonNode first = operations.path(0);
-        String path = first.path("path").asText();
-        for (String member : members) {
-            path = SecretKeys.masked(
-                    kernel.targets().require(new TargetId(member)).model().root(), path);
-        }
-        String title = Ascii.truncate(
-                        first.path("operation").asText() + " "
-                                + inWords(Path.parse(path)) + " on "
-                                + first.path("selector")
-                                        .asText(first.path("target").asText()),
-                        TITLE_MAX,
-                        "...")
-                + (operations.size() > 1 ? " (the first of " + operations.size() + " edits)" : "");
+        List<Order.Operation> all = tried.parts().stream()
+                .filter(part -> !part.operations().isEmpty())
+                .flatMap(part -> operations(part, members).stream())
+                .toList();
         requireCanGoOut(tried.result());
         return order(
-                        title,
+                        title(tried.parts(), members),
                         Order.Author.of(author, consent),
-                        comment,
+                        tried.comment(),
                         policy,
                         places(members, tried.result()),
                         all,
                         null)
                 .startingNow(kernel.targets());
+    }
+
+    /** Keeps an operation as it was written, with its selector and its wildcards. */
+    private List<Order.Operation> operations(Part part, Set<String> members) {
+        if (part.operations().getFirst().target().equals(TargetId.SYSTEM)) {
+            throw Planner.refusal(
+                    "a change of system cannot go out in waves, or be verified; make it in a transaction of its own");
+        }
+        Written written = part.written();
+        // A wave would match the skipped entries again, so an operation that skips some names the others.
+        Map<String, Set<String>> byPath = part.operations().stream()
+                .filter(one -> !(one instanceof Operation.Require)
+                        && members.contains(one.target().value()))
+                .collect(Collectors.groupingBy(
+                        one -> (part.isSkipping() ? one : written.operation())
+                                .path()
+                                .toString(),
+                        TreeMap::new,
+                        Collectors.mapping(one -> one.target().value(), Collectors.toSet())));
+        List<Order.Operation> all = new ArrayList<>();
+        for (Operation operation : written.operations()) {
+            String value = json(operation);
+            byPath.forEach((at, targets) -> all.add(new Order.Operation(
+                    kind(operation), at, value, targets.equals(members) ? Set.of() : targets, written.selector())));
+        }
+        return all;
+    }
+
+    private static String kind(Operation operation) {
+        return switch (operation) {
+            case Operation.Create _ -> "create";
+            case Operation.Update _ -> "update";
+            case Operation.Replace _ -> "replace";
+            case Operation.Delete _ -> "delete";
+            case Operation.Values values -> values.verb();
+            case Operation.Move _ -> "move";
+            case Operation.Allocate _ -> "allocate";
+            case Operation.Require _ ->
+                throw new IllegalArgumentException("nobody writes a condition into a deferred change");
+        };
+    }
+
+    /** Returns null for a delete. gNMI's scalars get the form that their leaf's type gives them. */
+    private @Nullable String json(Operation operation) {
+        if (operation instanceof Operation.Move move) {
+            return move.position().json();
+        }
+        if (operation instanceof Operation.Allocate allocate) {
+            return allocate.wanted().json();
+        }
+        Value value = operation.value();
+        if (value == null || value instanceof Value.Json) {
+            return value instanceof Value.Json json ? new String(json.text(), StandardCharsets.UTF_8) : null;
+        }
+        LoadedModel model = kernel.targets().require(operation.target()).model();
+        var at = PathResolver.resolve(model, operation.path());
+        NormalizedNode node = ValueReader.read(model, at, value).node();
+        if (node == null) {
+            return "[]"; // the dry run has refused all but a leaf-list without values
+        }
+        if (Mask.isIn(node)) {
+            return value instanceof Value.Sequence ? "[" + Mask.JSON + "]" : Mask.JSON;
+        }
+        return JsonWriter.text(at.schema(), node);
+    }
+
+    private String title(List<Part> parts, Set<String> members) {
+        Written first = parts.getFirst().written();
+        String path = first.operation().path().toString();
+        for (String member : members) {
+            path = SecretKeys.masked(
+                    kernel.targets().require(new TargetId(member)).model().root(), path);
+        }
+        String where = Objects.requireNonNullElse(
+                first.selector(), first.operation().target().value());
+        return Ascii.truncate(
+                        kind(first.operation()) + " " + inWords(Path.parse(path)) + " on " + where, TITLE_MAX, "...")
+                + (parts.size() > 1 ? " (the first of " + parts.size() + " edits)" : "");
     }
 
     /** Names a place and the entries around it, such as "mtu of interface eth1". */

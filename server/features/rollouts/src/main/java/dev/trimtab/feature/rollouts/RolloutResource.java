@@ -1,23 +1,24 @@
 package dev.trimtab.feature.rollouts;
 
-import static dev.trimtab.api.rest.http.Dtos.each;
-import static dev.trimtab.api.rest.http.Dtos.nullIfEmpty;
-import static dev.trimtab.api.rest.http.Dtos.word;
+import static dev.trimtab.contract.Dtos.each;
+import static dev.trimtab.contract.Dtos.nullIfEmpty;
+import static dev.trimtab.contract.Dtos.word;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.ListMultimap;
-import com.google.common.collect.Streams;
 import dev.trimtab.api.rest.RestApi;
 import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.Query;
 import dev.trimtab.api.rest.http.RequestAudit;
 import dev.trimtab.api.rest.http.WriteOptions;
-import dev.trimtab.api.rest.transaction.TransactionJson;
+import dev.trimtab.api.rest.transaction.TransactionRequest;
 import dev.trimtab.api.rest.transaction.TransactionResource;
-import dev.trimtab.api.rest.transaction.TransactionWrites;
-import dev.trimtab.api.rest.transaction.VerifiedChanges;
 import dev.trimtab.api.rest.workflow.WorkflowJson;
-import dev.trimtab.api.rest.workflow.WorkflowResource;
-import dev.trimtab.contract.common.ApiChangeDto;
+import dev.trimtab.changes.Answer;
+import dev.trimtab.changes.Change;
+import dev.trimtab.changes.Deferral;
+import dev.trimtab.changes.How;
+import dev.trimtab.changes.Options;
 import dev.trimtab.contract.rollouts.NewRolloutDto;
 import dev.trimtab.contract.rollouts.NewTemplateRolloutDto;
 import dev.trimtab.contract.rollouts.PlannedWaveDto;
@@ -34,23 +35,19 @@ import dev.trimtab.contract.rollouts.RolloutWaveDto;
 import dev.trimtab.contract.rollouts.RolloutsApi;
 import dev.trimtab.contract.rollouts.VerificationDto;
 import dev.trimtab.contract.workflows.ReasonDto;
-import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Consent;
 import dev.trimtab.core.command.DestructiveEffect;
-import dev.trimtab.feature.rollouts.health.Inquiries.Occasion;
+import dev.trimtab.core.command.Terms;
+import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.workflow.runtime.Instance;
 import dev.trimtab.workflow.runtime.InstanceStarter;
-import dev.trimtab.workflow.runtime.WriteTerms;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -58,8 +55,13 @@ import org.jspecify.annotations.Nullable;
 
 /** {@code /api/v1/rollouts}. */
 record RolloutResource(
-        Rollouts rollouts, Orders orders, Undos undos, HealthChecks checks, ScheduleResource times, RestApi api)
-        implements VerifiedChanges {
+        Rollouts rollouts,
+        Orders orders,
+        Undos undos,
+        HealthChecks checks,
+        ScheduleResource times,
+        DeferredRollouts deferred,
+        RestApi api) {
     private static final int LIMIT_MAX = 1000;
 
     /** The newest first, without their waves. */
@@ -80,7 +82,9 @@ record RolloutResource(
         NewRolloutDto body = call.body();
         var request = new Rollouts.Request(body.target(), body.deployment(), body.version(), body.downgradeOr(false));
         Principal author = call.principal();
-        Schedule.Time time = times.wanted(call).orElse(null);
+        Schedule.Time time = times.schedules()
+                .time(WriteOptions.choices(call.query(), null).start())
+                .orElse(null);
         if (time == null) {
             return started(call, rollouts.start(author, request, key(call), consent(call)));
         }
@@ -100,117 +104,37 @@ record RolloutResource(
     }
 
     public RolloutDto startChange(Call<?> call) {
-        List<String> warnings = new ArrayList<>();
-        return start(call, () -> {
-                    TransactionWrites.Tried tried = TransactionWrites.tried(call, api.changes());
-                    Order order = order(call, tried, false);
-                    orders.requireConsentInWaves(
-                            call.principal(),
-                            consent(call),
-                            tried.result().withEffects(checks.effects(call.principal(), order, tried.result())));
-                    warnings.addAll(checks.plan(call.principal(), order, tried, Occasion.BASELINE)
-                            .warnings());
-                    if (tried.needsImport()) {
-                        order = order(call, TransactionWrites.triedAfterImport(call, api.changes()), false);
-                    }
-                    warnings.addAll(tried.request().warnings());
-                    warnings.addAll(rollouts.warnings(call.principal(), order));
-                    lateApproval(call, tried).ifPresent(warnings::add);
-                    return order;
-                })
-                .withWarnings(nullIfEmpty(warnings));
+        Answer answer = inWaves(call, false);
+        return started(
+                        call,
+                        rollouts.require(call.principal(), answer.handedOver().orElseThrow()))
+                .withWarnings(nullIfEmpty(answer.warnings()));
     }
 
     public RolloutPreviewDto previewChange(Call<?> call) {
-        TransactionWrites.Tried tried = TransactionWrites.tried(call, api.changes());
-        if (changesNothing(call, tried)) {
-            return new RolloutPreviewDto(List.of(), List.of());
-        }
-        Order order = order(call, tried, false);
-        List<Rollout.Wave> waves = rollouts.plan(call.principal(), order);
-        HealthChecks.Plan health = checks.plan(call.principal(), order, tried, Occasion.DRY_RUN);
-        Stream<String> unrestorable = checks.effects(call.principal(), order, tried.result()).stream()
+        Answer answer = inWaves(call, true);
+        Deferral plan = Objects.requireNonNullElse(answer.deferral(), Deferral.NONE);
+        Stream<String> unrestorable = answer.result().effects().stream()
                 .filter(effect -> effect.kind() == DestructiveEffect.Kind.NO_UNDO)
                 .map(effect -> effect.target() + ": " + effect.text());
         return new RolloutPreviewDto(
-                        planned(waves),
-                        Stream.concat(warnings(call, order, tried, health).stream(), unrestorable)
-                                .toList())
-                .withWatched(nullIfEmpty(health.watched()))
-                .withUnwatched(nullIfEmpty(health.unwatched()));
+                        each(plan.waves(), wave -> new PlannedWaveDto(wave.name(), wave.targets())),
+                        Stream.concat(plan.warnings().stream(), unrestorable).toList())
+                .withWatched(nullIfEmpty(plan.watched()))
+                .withUnwatched(nullIfEmpty(plan.unwatched()));
     }
 
-    /** Refuses such a request if it has a start time, since its author would expect it to be made then. */
-    private boolean changesNothing(Call<?> call, TransactionWrites.Tried tried) {
-        boolean isEmpty = tried.result().targets().values().stream()
-                .allMatch(
-                        change -> change.edits().isEmpty() && change.migrated().isEmpty());
-        if (isEmpty && times.wanted(call).isPresent()) {
-            throw Planner.refusal(
-                    "the change makes no difference to the present configuration, so it cannot be scheduled");
-        }
-        return isEmpty;
+    private Answer inWaves(Call<?> call, boolean isDryRun) {
+        var request = TransactionRequest.of(call.ctx(), orders.kernel().transactions()::checkCount, null);
+        Terms terms = WriteOptions.terms(call.ctx(), call.query()).orCommented(request.comment());
+        var change = new Change(call.principal(), request.what(), Options.of(terms, how(call, request.verify())));
+        return request.explaining(() -> api.changes().make(isDryRun ? change.asDryRun() : change));
     }
 
-    private List<String> warnings(Call<?> call, Order order, TransactionWrites.Tried tried, HealthChecks.Plan health) {
-        return Streams.concat(
-                        rollouts.warnings(call.principal(), order).stream(),
-                        health.warnings().stream(),
-                        lateApproval(call, tried).stream())
-                .toList();
-    }
-
-    private Optional<String> lateApproval(Call<?> call, TransactionWrites.Tried tried) {
-        return times.wanted(call)
-                .filter(_ -> tried.result().objections().stream().anyMatch(one -> one.check() == Check.APPROVAL))
-                .map(time -> "the change needs an approval, which is requested at " + time.start()
-                        + " and has to be given by " + time.latest());
-    }
-
-    @Override
-    public ApiChangeDto plan(Call<?> call, TransactionWrites.Tried tried, ApiChangeDto answer) {
-        if (changesNothing(call, tried)) {
-            return answer;
-        }
-        Order order = order(call, tried, true);
-        return withPlan(call, order, tried, Occasion.DRY_RUN, answer)
-                .withEffects(TransactionJson.effects(checks.effects(call.principal(), order, tried.result())));
-    }
-
-    private ApiChangeDto withPlan(
-            Call<?> call, Order order, TransactionWrites.Tried tried, Occasion occasion, ApiChangeDto answer) {
-        var _ = rollouts.plan(call.principal(), order);
-        HealthChecks.Plan health = checks.plan(call.principal(), order, tried, occasion);
-        return answer.withWatched(order.watchOrNone().verify() == null ? null : health.watched())
-                .withUnwatched(nullIfEmpty(health.unwatched()))
-                .withWarnings(nullIfEmpty(
-                        Stream.concat(answer.warningsOrEmpty().stream(), warnings(call, order, tried, health).stream())
-                                .toList()));
-    }
-
-    @Override
-    public Optional<ApiChangeDto> begin(Call<?> call) {
-        var answer = new ApiChangeDto(true, List.of());
-        Supplier<Order> ordering = () -> order(call, TransactionWrites.triedAfterImport(call, api.changes()), true);
-        if (!rollouts.hasStarted(call.principal(), key(call))) {
-            TransactionWrites.Tried tried = TransactionWrites.tried(call, api.changes());
-            if (changesNothing(call, tried)) {
-                return Optional.empty();
-            }
-            Order order = order(call, tried, true);
-            orders.kernel()
-                    .transactions()
-                    .requireConsent(
-                            call.principal(), consent(call), checks.effects(call.principal(), order, tried.result()));
-            answer = withPlan(
-                    call,
-                    order,
-                    tried,
-                    Occasion.BASELINE,
-                    answer.withWarnings(tried.request().warnings()));
-            ordering = tried.needsImport() ? ordering : () -> order;
-        }
-        return Optional.of(answer.withRollout(start(call, ordering).id()));
+    private static How.Deferred how(Call<?> call, @Nullable JsonNode verify) {
+        Query query = call.query();
+        return WriteOptions.choices(query, verify)
+                .inWaves(query.text("policy", ""), query.text("waves", ""), WriteOptions.request(call.ctx(), query));
     }
 
     public VerificationDto verification(Call<?> call) {
@@ -221,91 +145,25 @@ record RolloutResource(
         return each(waves, wave -> new PlannedWaveDto(wave.name(), wave.clusters()));
     }
 
-    private Order divided(Call<?> call, Order order) {
-        return rollouts.divided(call.principal(), order, call.query().text("waves", ""));
-    }
-
-    private Order order(Call<?> call, TransactionWrites.Tried tried, boolean isOneWave) {
-        String comment =
-                isOneWave ? api.changes().options(call).comment() : call.query().text("comment", "");
-        Order order = orders.ofChange(
-                call.principal(),
-                tried.request().json(),
-                tried,
-                call.query().text("policy", ""),
-                comment.isEmpty() ? tried.request().comment() : comment,
-                consent(call));
-        return divided(
-                call,
-                checks.prepared(
-                        call.principal(),
-                        order,
-                        tried,
-                        isOneWave,
-                        times.wanted(call).isEmpty()));
-    }
-
     public RolloutDto startTemplate(Call<NewTemplateRolloutDto> call) {
         NewTemplateRolloutDto body = call.largeBody();
         var template = new Order.Template(body.service(), body.template());
-        return start(
-                call,
-                () -> divided(
-                        call,
-                        orders.ofTemplate(
-                                call.principal(),
-                                template,
-                                call.query().text("policy", ""),
-                                call.query().text("comment", ""),
-                                consent(call))));
-    }
-
-    private RolloutDto start(Call<?> call, Supplier<Order> ordering) {
-        String waves = call.query().text("waves", "");
-        String request = api.fingerprints()
-                .keyed()
-                .get()
-                .hashString(
-                        call.query().text("policy", "") + (waves.isEmpty() ? "" : "/" + waves)
-                                + call.query().text("start-at", "") + " "
-                                + call.ctx().body(),
-                        StandardCharsets.UTF_8)
-                .toString();
-        return started(
-                call,
-                rollouts.start(
-                        call.principal(),
-                        key(call),
-                        request,
-                        ordering,
-                        new WriteTerms(consent(call).words(), call.query().truth("no-overwrite", false)),
-                        call.query().text("start-at") == null && call.query().text("start-within") == null
-                                ? null
-                                : scheduling(call)));
-    }
-
-    /** The time is checked only for a new rollout, so that a repeated request gets its answer also after that time. */
-    private BiConsumer<String, Order> scheduling(Call<?> call) {
-        return (id, order) -> {
-            Order.Author author = Objects.requireNonNull(order.author());
-            times.schedules()
-                    .store(
-                            id,
-                            times.wanted(call).orElseThrow(),
-                            author,
-                            rollouts.policy(call.principal(), order),
-                            orders.tryOut(author.principal(), order));
-        };
+        Principal author = call.principal();
+        Terms terms = WriteOptions.terms(call.ctx(), call.query());
+        How.Deferred how = how(call, null);
+        Supplier<Order> ordering = () -> deferred.divided(
+                author,
+                orders.ofTemplate(author, template, call.query().text("policy", ""), terms.comment(), consent(call)),
+                how);
+        return started(call, deferred.start(author, terms, how, ordering));
     }
 
     public RolloutDto move(Call<RolloutMoveDto> call) {
         return whole(call, times.move(call, consent(call)));
     }
 
-    /** The waves are committed in the caller's name, so their standing consent counts too. */
     private Consent consent(Call<?> call) {
-        return WriteOptions.consent(call.query())
-                .and(orders.kernel().transactions().standingConsent(call.principal()));
+        return deferred.consent(call.principal(), WriteOptions.consent(call.query()));
     }
 
     private static @Nullable String key(Call<?> call) {
@@ -314,7 +172,11 @@ record RolloutResource(
     }
 
     private RolloutDto started(Call<?> call, Optional<Progress> found) {
-        Progress started = found.orElseThrow(WorkflowResource::keyReused);
+        return started(
+                call, found.orElseThrow(() -> new Failure.KeyReused(String.valueOf(key(call)), 0).asException()));
+    }
+
+    private RolloutDto started(Call<?> call, Progress started) {
         RequestAudit.note(call.ctx(), "instance " + started.instance().id());
         call.ctx()
                 .header(
@@ -354,7 +216,7 @@ record RolloutResource(
 
     public RolloutUndoPreviewDto previewUndo(Call<?> call) {
         Undos.Plan plan = undos.plan(call.principal(), call.param("id"));
-        return new RolloutUndoPreviewDto(planned(plan.waves()), api.changes().preview(call, plan.tried()));
+        return new RolloutUndoPreviewDto(planned(plan.waves()), api.codec().preview(call.principal(), plan.tried()));
     }
 
     private RolloutDto whole(Call<?> call, Progress progress) {

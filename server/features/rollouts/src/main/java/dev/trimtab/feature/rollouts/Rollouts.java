@@ -280,9 +280,8 @@ public final class Rollouts {
     /** Returns one rollout. A rollout that the principal may not see is not found. */
     public Progress require(Principal principal, String id) {
         return workflows
-                .instances(principal, instance -> instance.id().equals(id) && Progress.isRollout(instance))
-                .stream()
-                .findFirst()
+                .anyInstance(id)
+                .filter(instance -> Progress.isRollout(instance) && workflows.isVisible(principal, instance))
                 .map(Progress::new)
                 .orElseThrow(() -> new Failure.NotFound("there is no rollout " + id).asException());
     }

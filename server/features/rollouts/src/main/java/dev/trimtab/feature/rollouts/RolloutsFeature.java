@@ -1,12 +1,13 @@
 package dev.trimtab.feature.rollouts;
 
+import com.google.common.hash.HashFunction;
 import dev.trimtab.access.ownership.Ownership;
 import dev.trimtab.api.feature.Feature;
 import dev.trimtab.api.platform.FeaturePorts;
-import dev.trimtab.api.platform.StagedChanges;
 import dev.trimtab.api.rest.RestApi;
 import dev.trimtab.api.rest.Router;
 import dev.trimtab.api.rest.node.ModelRequest;
+import dev.trimtab.changes.DeferredChanges;
 import dev.trimtab.contract.rollouts.RolloutsApi;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.admission.AdmissionCheck;
@@ -19,6 +20,7 @@ import dev.trimtab.feature.rollouts.health.HealthReport;
 import dev.trimtab.instruments.metrics.Samples;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.control.Backends;
+import dev.trimtab.timeline.StagedChanges;
 import dev.trimtab.workflow.runtime.Library;
 import dev.trimtab.workflow.runtime.Workflows;
 import java.net.URL;
@@ -28,6 +30,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Brings a bundle's version to clusters, and a change or a service's template to targets, wave by wave. See ADR 123. */
 public final class RolloutsFeature implements Feature {
@@ -44,12 +47,18 @@ public final class RolloutsFeature implements Feature {
     private final Ownership ownership;
     private final Rollouts all;
     private final Schedules schedules;
+    private final DeferredRollouts deferred;
     private final RolloutAlarms own;
     private final LossAlarms losses;
     private final List<AlarmSource> alarms;
 
     public RolloutsFeature(
-            Kernel kernel, Backends backends, Workflows workflows, Ownership ownership, FeaturePorts features) {
+            Kernel kernel,
+            Backends backends,
+            Workflows workflows,
+            Ownership ownership,
+            FeaturePorts features,
+            Supplier<HashFunction> keyed) {
         this.workflows = workflows;
         this.ownership = ownership;
         subjects = new Subjects(kernel, backends, features);
@@ -61,6 +70,7 @@ public final class RolloutsFeature implements Feature {
         orders = new Orders(kernel, subjects);
         all = new Rollouts(kernel, workflows, ownership, subjects);
         schedules = new Schedules(kernel, workflows, all, orders, subjects);
+        deferred = new DeferredRollouts(all, orders, new HealthChecks(kernel, subjects), schedules, keyed);
         own = new RolloutAlarms(workflows, kernel.targets(), subjects.verifications, kernel.clock());
         losses = new LossAlarms(kernel, backends);
         alarms = List.of(new ReleaseAlarms(kernel.targets()), own, losses);
@@ -124,6 +134,11 @@ public final class RolloutsFeature implements Feature {
     }
 
     @Override
+    public Optional<DeferredChanges> deferredChanges() {
+        return Optional.of(deferred);
+    }
+
+    @Override
     public void routes(RestApi api) {
         Router routes = api.routes();
         var times = new ScheduleResource(schedules, api);
@@ -131,10 +146,10 @@ public final class RolloutsFeature implements Feature {
                 all,
                 orders,
                 new Undos(orders.kernel(), workflows, all, subjects),
-                new HealthChecks(orders.kernel(), subjects),
+                deferred.checks(),
                 times,
+                deferred,
                 api);
-        api.changes().use(rollouts);
         routes.answer(RolloutsApi.GET_VERIFICATION, rollouts::verification);
         routes.answer(RolloutsApi.LIST_LOSSES, call -> {
             TargetId target = ModelRequest.target(call.param("target"));

@@ -22,9 +22,6 @@ import java.util.stream.Stream;
 record Schedule(Time time, Order.Author author, Reviewed reviewed) {
     /** The first wave starts between these two instants, or not at all. */
     record Time(Instant start, Instant latest) {
-        static final long WITHIN_SECONDS = 3600;
-        static final long WITHIN_SECONDS_MAX = 7 * 86_400;
-
         private static final Duration AHEAD_MAX = Duration.ofDays(366);
 
         /** A client that asks for the present time has another clock than the server. */

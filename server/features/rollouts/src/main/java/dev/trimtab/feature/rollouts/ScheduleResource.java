@@ -2,32 +2,16 @@ package dev.trimtab.feature.rollouts;
 
 import dev.trimtab.api.rest.RestApi;
 import dev.trimtab.api.rest.call.Call;
-import dev.trimtab.api.rest.http.Json;
-import dev.trimtab.api.rest.http.Query;
 import dev.trimtab.contract.rollouts.RolloutMoveDto;
 import dev.trimtab.contract.rollouts.RolloutScheduleDto;
 import dev.trimtab.contract.rollouts.SchedulePreviewDto;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Consent;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import java.util.Optional;
 
 /** The start times in {@code /api/v1/rollouts}. */
 record ScheduleResource(Schedules schedules, RestApi api) {
-    /** Returns the time that a request asks for; empty if the rollout is to start at once. */
-    Optional<Schedule.Time> wanted(Call<?> call) {
-        Query query = call.query();
-        Instant start = query.optionalTime("start-at");
-        if (start == null && query.text("start-within") != null) {
-            throw Json.malformed("'start-within' needs 'start-at'");
-        }
-        long within = query.number("start-within", 1, Schedule.Time.WITHIN_SECONDS_MAX, Schedule.Time.WITHIN_SECONDS);
-        return Optional.ofNullable(start)
-                .map(at ->
-                        Schedule.Time.of(at, within, schedules.kernel().clock().instant()));
-    }
-
     Optional<RolloutScheduleDto> of(Progress progress) {
         return schedules
                 .subjects()
@@ -45,7 +29,7 @@ record ScheduleResource(Schedules schedules, RestApi api) {
         Schedule schedule = schedules.requireWaiting(progress);
         CommitResult tried = schedules.tryOut(call.principal(), progress);
         Schedule.Reviewed present = schedules.present(schedule, progress);
-        return new SchedulePreviewDto(api.changes().preview(call, tried), fingerprint(present))
+        return new SchedulePreviewDto(api.codec().preview(call.principal(), tried), fingerprint(present))
                 .withDeparture(schedules
                         .rollouts()
                         .subject(call.principal(), progress)

@@ -1,5 +1,6 @@
 package dev.trimtab.feature.rollouts;
 
+import dev.trimtab.changes.How;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.CommitResult;
@@ -14,6 +15,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Stores and moves the start times of rollouts. Thread-safe. Source: ADR 235. */
 record Schedules(Kernel kernel, Workflows workflows, Rollouts rollouts, Orders orders, Subjects subjects) {
+    /** Checks the start time of a request. Returns empty if the rollout is to start at once. */
+    Optional<Schedule.Time> time(How.@Nullable Start start) {
+        return Optional.ofNullable(start)
+                .map(one -> Schedule.Time.of(
+                        one.at(), one.withinSeconds(), kernel.clock().instant()));
+    }
+
     /** Stores the schedule of a rollout that is about to start. */
     void store(String id, Schedule.Time time, Order.Author author, Policy policy, CommitResult tried) {
         // The leader of an earlier release would not know the schedule, and would start the rollout at once.

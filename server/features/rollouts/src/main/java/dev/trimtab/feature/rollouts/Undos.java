@@ -14,6 +14,7 @@ import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.RollbackCommand;
 import dev.trimtab.core.command.TargetChange;
+import dev.trimtab.core.command.Terms;
 import dev.trimtab.core.log.history.History;
 import dev.trimtab.core.transaction.RollbackService;
 import dev.trimtab.engine.tree.TreeEdits;
@@ -218,9 +219,10 @@ record Undos(Kernel kernel, Workflows workflows, Rollouts rollouts, Subjects sub
         Set<String> kept = new TreeSet<>();
         for (long index : undo.transactions()) {
             if (undo.keepsNewer() || undone.isEmpty()) {
-                Command one = rollbacks.undoing(new RollbackCommand(principal, index, "", "", true), undo.keepsNewer());
+                Command one = rollbacks.undoing(
+                        new RollbackCommand(principal, index, new Terms("", "", true)), undo.keepsNewer());
                 operations.addAll(one.operations());
-                undone.putAll(one.undone());
+                undone.putAll(one.provenance().undone());
                 lineages.putAll(one.lineages());
                 rollbacks.changedSince(index).forEach(target -> kept.add(target.value()));
             } else {
@@ -234,15 +236,8 @@ record Undos(Kernel kernel, Workflows workflows, Rollouts rollouts, Subjects sub
                     + (kept.isEmpty() ? "" : ": all its values have changed since"));
         }
         CommitResult result = kernel.transactions()
-                .commit(new Command(
-                                principal,
-                                operations,
-                                "",
-                                "",
-                                Map.of(),
-                                true,
-                                List.of(),
-                                principal.source().undo())
+                .commit(new Command(principal, operations, "", "", Map.of(), true)
+                        .from(principal.source().undo())
                         .undoing(undone)
                         .withLineages(lineages));
         return kept.isEmpty()

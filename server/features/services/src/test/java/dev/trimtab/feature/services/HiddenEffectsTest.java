@@ -48,7 +48,7 @@ final class HiddenEffectsTest {
 
         @Override
         public List<DestructiveEffect> ofChange(TargetSnapshot before, TargetSnapshot after, Lineage lineage) {
-            return ofRemoval(before, false, lineage.isTimed());
+            return ofRemoval(before, false, lineage.is(Lineage.Mark.TIMED));
         }
 
         @Override

@@ -36,7 +36,7 @@ record CardEffects(LostReports lost) implements AdmissionCheck {
                     && knowsEffectsIn(part.change().model())
                     && part.migrated().isEmpty()) {
                 Lineage lineage = write.command().lineageAt(target);
-                boolean isAutomatic = write.source().is(Source.Trait.AUTOMATIC) || lineage.keepsDrift();
+                boolean isAutomatic = write.source().is(Source.Trait.AUTOMATIC) || lineage.is(Lineage.Mark.KEEPS_DRIFT);
                 CardChange.of(new SnapshotChange(part.before(), part.after()), part.edits())
                         .forEach(card -> report(target, card, part.change().revision(), lineage, isAutomatic)
                                 .ifPresent(records::add));

@@ -6,12 +6,16 @@ import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.ProblemException;
 import dev.trimtab.api.rest.http.Problems;
 import dev.trimtab.api.rest.http.Query;
-import dev.trimtab.api.rest.http.WriteOptions;
-import dev.trimtab.api.rest.transaction.Changes;
+import dev.trimtab.api.rest.transaction.ChangeCodec;
 import dev.trimtab.api.table.Faults;
+import dev.trimtab.changes.Answer;
+import dev.trimtab.changes.Change;
+import dev.trimtab.changes.ChangeService;
+import dev.trimtab.changes.Options;
+import dev.trimtab.changes.What;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.command.CommitResult;
-import dev.trimtab.core.command.DestructiveEffect;
+import dev.trimtab.core.command.Consent;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.read.VisibleTarget;
@@ -29,10 +33,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 
 /** {@code POST /api/v1/targets/{target}/sims/import}: the body is a vendor's file, and becomes one transaction. */
-record SimImportResource(ReadService reads, TransactionService transactions, Changes changes) {
+record SimImportResource(ReadService reads, TransactionService transactions, ChangeService changes, ChangeCodec codec) {
 
     /** A header, because URLs end up in logs. */
     private static final int GROUPS_MAX = 32;
@@ -46,8 +49,7 @@ record SimImportResource(ReadService reads, TransactionService transactions, Cha
 
     void post(Call<?> call) {
         Query query = call.query();
-        WriteOptions given = changes.options(call);
-        WriteOptions write = given.comment().isEmpty() ? given.commented("import of SIM cards") : given;
+        Options write = codec.options(call).orCommented("import of SIM cards");
         TargetId target = call.target();
         String site = query.text("site");
         if (site == null || site.isEmpty() || site.equals(PathElement.ANY)) {
@@ -76,8 +78,7 @@ record SimImportResource(ReadService reads, TransactionService transactions, Cha
         }
     }
 
-    private void run(
-            Call<?> call, SiteCards site, SimFile file, ImportOptions options, WriteOptions write, Layout layout) {
+    private void run(Call<?> call, SiteCards site, SimFile file, ImportOptions options, Options write, Layout layout) {
         requireNoFaults(file, site); // the plan would only repeat them
         var cards = new ImportPlan(file, site, options);
         var json = new ImportJson(file, cards, new DevicePlan(file, cards, site, options), options);
@@ -86,19 +87,18 @@ record SimImportResource(ReadService reads, TransactionService transactions, Cha
                 new Operation.Require(site.id(), site.path()),
                 new Operation.Update(site.id(), site.path(), json.value()));
         var effects = new ImportEffects(site, cards);
-        Function<WriteOptions, CommitResult> commit = how -> effects.addTo(
-                changes.commit(
-                        new Changes.Request(call.principal(), operations, Map.of(site.id(), site.revision()), how)),
-                how.dryRun());
-        CommitResult result;
+        var change = new Change(
+                call.principal(), new What.Operations(operations, Map.of(site.id(), site.revision())), write);
+        Consent consent = write.terms().consent();
+        Answer answer;
         try {
-            if (!write.dryRun()
-                    && !write.consent().lackingFor(effects.resumptions()).isEmpty()) {
+            if (!change.isDryRun() && !consent.lackingFor(effects.resumptions()).isEmpty()) {
                 // The dry run checks the rights first, and lets one refusal name all effects.
-                List<DestructiveEffect> all = commit.apply(write.forDryRun()).effects();
-                transactions.requireConsent(call.principal(), write.consent(), all);
+                CommitResult tried =
+                        effects.addTo(changes.make(change.asDryRun()).result(), true);
+                transactions.requireConsent(call.principal(), consent, tried.effects());
             }
-            result = commit.apply(write);
+            answer = changes.make(change);
         } catch (FailureException e) {
             if (e.failure() instanceof Failure.Invalid invalid) {
                 locate(invalid.violations(), cards, file.faults());
@@ -106,7 +106,8 @@ record SimImportResource(ReadService reads, TransactionService transactions, Cha
             }
             throw e;
         }
-        Changes.send(call.ctx(), json.summary(changes.answerOf(call, result, write, false), site.network(), layout));
+        answer = answer.with(effects.addTo(answer.result(), change.isDryRun()));
+        ChangeCodec.send(call.ctx(), json.summary(codec.created(call.ctx(), answer, false), site.network(), layout));
     }
 
     /** Names the line of each card that breaks the model. */

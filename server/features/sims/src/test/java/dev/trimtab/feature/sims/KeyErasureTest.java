@@ -12,6 +12,7 @@ import dev.trimtab.api.rest.RestFixture.Answer;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.RollbackCommand;
+import dev.trimtab.core.command.Terms;
 import dev.trimtab.core.log.CommittedTransaction;
 import dev.trimtab.core.log.StoredRecord;
 import dev.trimtab.core.transaction.TransactionService;
@@ -100,8 +101,7 @@ final class KeyErasureTest extends SimsFixture {
         ok(rest.delete(CARD));
         var admin = new Principal("admin", Set.of(Account.ADMINISTRATOR), "test");
         TransactionService transactions = rest.platform.kernel().transactions();
-        Command undo =
-                transactions.rollbacks().undoing(new RollbackCommand(admin, rest.store.lastIndex(), "", "", false));
+        Command undo = transactions.rollbacks().undoing(new RollbackCommand(admin, rest.store.lastIndex(), Terms.NONE));
 
         ok(erase(FIRST));
 

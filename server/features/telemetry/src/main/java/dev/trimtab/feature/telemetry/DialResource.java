@@ -1,9 +1,9 @@
 package dev.trimtab.feature.telemetry;
 
-import static dev.trimtab.api.rest.http.Dtos.each;
-import static dev.trimtab.api.rest.http.Dtos.nullIfEmpty;
-import static dev.trimtab.api.rest.http.Dtos.raw;
-import static dev.trimtab.api.rest.http.Dtos.word;
+import static dev.trimtab.contract.Dtos.each;
+import static dev.trimtab.contract.Dtos.nullIfEmpty;
+import static dev.trimtab.contract.Dtos.raw;
+import static dev.trimtab.contract.Dtos.word;
 
 import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.Query;

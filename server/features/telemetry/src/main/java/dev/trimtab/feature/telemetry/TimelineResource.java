@@ -1,7 +1,7 @@
 package dev.trimtab.feature.telemetry;
 
-import static dev.trimtab.api.rest.http.Dtos.each;
-import static dev.trimtab.api.rest.http.Dtos.nullIfEmpty;
+import static dev.trimtab.contract.Dtos.each;
+import static dev.trimtab.contract.Dtos.nullIfEmpty;
 
 import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.transaction.TransactionResource;

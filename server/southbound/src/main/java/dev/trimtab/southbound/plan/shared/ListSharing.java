@@ -1,6 +1,7 @@
 package dev.trimtab.southbound.plan.shared;
 
 import com.google.common.collect.Sets;
+import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
@@ -26,7 +27,7 @@ public final class ListSharing {
     /** Leaves out the confirmed commits that were rolled back, and their undos. Together they end the sharing of no list. */
     static List<LoggedChange> withoutCancelled(List<LoggedChange> changes) {
         Set<Revision> timed = changes.stream()
-                .filter(change -> change.lineage().isTimed())
+                .filter(change -> change.lineage().is(Lineage.Mark.TIMED))
                 .map(LoggedChange::revision)
                 .collect(Collectors.toSet());
         Set<Revision> cancelled = changes.stream()

@@ -6,6 +6,7 @@ import com.google.common.collect.HashBasedTable;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import com.google.common.collect.Table;
+import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.schema.Instance;
@@ -174,7 +175,7 @@ public final class MergedLists {
                 boolean wouldOpen = result.isEmpty()
                         && !earlier.isEmpty()
                         && restrictions.containsKey(path)
-                        && change.lineage().isAutomatic();
+                        && change.lineage().is(Lineage.Mark.AUTOMATIC);
                 next.put(path, wouldOpen ? present : result);
             } else if (isRendered.test(path)) {
                 if (!state.policy().isExclusive()

@@ -3,6 +3,7 @@ package dev.trimtab.southbound.plan.undo;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.Sets;
+import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.schema.Instance;
@@ -286,7 +287,7 @@ final class Savings {
                         .anyMatch(one -> one.revision().equals(undo.lineage().undone()))
                 && state.history()
                         .undoneBy(undo)
-                        .filter(undone -> undone.lineage().isTimed())
+                        .filter(undone -> undone.lineage().is(Lineage.Mark.TIMED))
                         .isPresent();
         if (!wasLost) {
             return Stream.empty();

@@ -2,7 +2,6 @@ package dev.trimtab.feature.alarms.list;
 
 import com.google.common.collect.Iterables;
 import dev.trimtab.access.policy.AlarmRights;
-import dev.trimtab.api.platform.PastAlarms;
 import dev.trimtab.connections.AgeLimit;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Principal;
@@ -17,6 +16,7 @@ import dev.trimtab.core.log.retention.Retention;
 import dev.trimtab.core.port.alarm.Resource;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.timeline.PastAlarms;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -3,6 +3,7 @@ package dev.trimtab.feature.gitops.repository;
 import com.google.common.collect.Sets;
 import dev.trimtab.adapter.git.Remote;
 import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.changes.Change;
 import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.Source;
@@ -144,14 +145,9 @@ final class CommitImport {
             }
             Credit credit = credit(plan);
             Command command = new Command(
-                            principal(credit, all),
-                            plan.operations(),
-                            credit.comment(),
-                            "",
-                            Map.of(),
-                            isDryRun,
-                            isDryRun ? List.of() : records(plan, after),
-                            marksReverts && reverts(plan) ? Source.GIT_REVERT : Source.GIT)
+                            principal(credit, all), plan.operations(), credit.comment(), "", Map.of(), isDryRun)
+                    .with(isDryRun ? List.of() : records(plan, after))
+                    .from(marksReverts && reverts(plan) ? Source.GIT_REVERT : Source.GIT)
                     .allowing(Objects.requireNonNull(repository.follow())
                             .consent()
                             .and(accepted));
@@ -201,7 +197,7 @@ final class CommitImport {
                                     change,
                                     Objects.requireNonNull(plan.files().get(target))));
             if (!effects.isEmpty()) {
-                command.consent().lackingFor(tried.effects()).stream()
+                command.terms().consent().lackingFor(tried.effects()).stream()
                         .filter(effect -> cause(effect).equals(target))
                         .forEach(effects::add);
                 leftOut.addUnaccepted(target, effects, repository.name());
@@ -214,7 +210,7 @@ final class CommitImport {
     /** Empty if it is refused; the next plan then lacks the targets that were in the way. */
     private Optional<CommitResult> commit(SyncPlan plan, Command command) {
         try {
-            return Optional.of(services.transactions().commit(command));
+            return Optional.of(services.changes().make(Change.of(command)).result());
         } catch (MistakesException e) {
             planner.refused(plan, e.mistakes());
         } catch (ConsentRequiredException e) {

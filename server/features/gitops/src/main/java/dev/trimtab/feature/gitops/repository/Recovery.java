@@ -7,6 +7,7 @@ import dev.trimtab.adapter.git.GitSettings;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.api.restore.BackgroundWork;
+import dev.trimtab.changes.Change;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.command.Command;
@@ -234,16 +235,10 @@ public record Recovery(Services services, Planner planner, RestoredBindings bind
     private CommitResult commit(
             Principal restorer, SyncPlan plan, String comment, List<RecordChange> records, boolean allocatesAgain) {
         try {
-            return services.transactions()
-                    .commit(new Command(
-                            restorer,
-                            plan.operations(),
-                            comment,
-                            "",
-                            plan.revisions(),
-                            false,
-                            records,
-                            allocatesAgain ? Source.RECOVERY_WITH_ALLOCATION : Source.RECOVERY));
+            Command command = new Command(restorer, plan.operations(), comment, "", plan.revisions(), false)
+                    .with(records)
+                    .from(allocatesAgain ? Source.RECOVERY_WITH_ALLOCATION : Source.RECOVERY);
+            return services.changes().make(Change.of(command)).result();
         } catch (MistakesException e) {
             throw Planner.refusal(plan, e);
         }

@@ -2,6 +2,7 @@ package dev.trimtab.feature.gitops.repository;
 
 import dev.trimtab.adapter.git.GitSettings;
 import dev.trimtab.adapter.git.Remote;
+import dev.trimtab.changes.ChangeService;
 import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.connections.proxy.Proxies;
 import dev.trimtab.core.feed.Targets;
@@ -31,6 +32,7 @@ public record Services(
         ConfigStore store,
         Targets targets,
         TransactionService transactions,
+        ChangeService changes,
         ChangeRequests changeRequests,
         PastService past,
         Authorities authorities,

@@ -1,18 +1,21 @@
 package dev.trimtab.feature.gitops.rest;
 
-import static dev.trimtab.api.rest.http.Dtos.each;
-import static dev.trimtab.api.rest.http.Dtos.nullIfZero;
+import static dev.trimtab.contract.Dtos.each;
+import static dev.trimtab.contract.Dtos.nullIfZero;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Maps;
 import dev.trimtab.api.rest.call.Call;
-import dev.trimtab.api.rest.http.Dtos;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Problem;
 import dev.trimtab.api.rest.http.ProblemException;
-import dev.trimtab.api.rest.http.WriteOptions;
-import dev.trimtab.api.rest.transaction.Changes;
-import dev.trimtab.api.rest.transaction.TransactionJson;
+import dev.trimtab.api.rest.transaction.ChangeCodec;
+import dev.trimtab.changes.Answer;
+import dev.trimtab.changes.Change;
+import dev.trimtab.changes.ChangeService;
+import dev.trimtab.changes.Options;
+import dev.trimtab.changes.What;
+import dev.trimtab.contract.Dtos;
 import dev.trimtab.contract.Wire;
 import dev.trimtab.contract.common.ApiPlaceDto;
 import dev.trimtab.contract.common.ApiTargetChangeDto;
@@ -41,6 +44,7 @@ import dev.trimtab.feature.gitops.plan.Exporter;
 import dev.trimtab.feature.gitops.plan.Planner;
 import dev.trimtab.feature.gitops.plan.SyncPlan;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.timeline.edit.TransactionJson;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -53,7 +57,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** {@code /api/v1/export} and {@code /api/v1/plans}. */
-public record PlanResource(ReadService reads, GitOps gitOps, Changes changes) {
+public record PlanResource(ReadService reads, GitOps gitOps, ChangeService changes, ChangeCodec codec) {
     private static final int LISTED_MAX = 100;
 
     public ExportDto export(Call<ExportRequestDto> call) {
@@ -105,7 +109,7 @@ public record PlanResource(ReadService reads, GitOps gitOps, Changes changes) {
                 .withWarnings(Dtos.nullIfEmpty(dryRun.notices().warnings()))
                 .withNotInEffect(TransactionJson.notInEffect(dryRun.notices()))
                 .withObjections(TransactionJson.objections(dryRun.objections()))
-                .withPreviews(changes.previews(principal, planned, dryRun.isUndo()));
+                .withPreviews(codec.previews().of(principal, planned, dryRun.isUndo()));
     }
 
     private static List<ApiPlaceDto> listed(List<Failure.FailedPrecondition.Place> places) {
@@ -123,7 +127,7 @@ public record PlanResource(ReadService reads, GitOps gitOps, Changes changes) {
     /** The plan is made again from its files. With the same revisions and the same places, it is the same plan. */
     public void apply(Call<PlanToApplyDto> call) {
         Principal principal = call.principal();
-        WriteOptions options = changes.options(call);
+        Options options = codec.options(call);
         PlanToApplyDto body = call.largeBody();
         body.revisions().forEach((name, revision) -> {
             long present =
@@ -140,16 +144,15 @@ public record PlanResource(ReadService reads, GitOps gitOps, Changes changes) {
         if (!hasSameRevisions || !plan.digest().equals(body.digest())) {
             throw stale("its files lead to other changes by now");
         }
-        CommitResult result = withFaults(() -> {
+        var what = new What.Operations(plan.operations(), plan.revisions(), lineages(plan, body.revertOr(false)), null);
+        Answer answer = withFaults(() -> {
             try {
-                return changes.commit(
-                        new Changes.Request(principal, plan.operations(), plan.revisions(), options),
-                        lineages(plan, body.revertOr(false)));
+                return changes.make(new Change(principal, what, options));
             } catch (MistakesException e) {
                 throw Planner.refusal(plan, e);
             }
         });
-        changes.answerWithTransaction(call, result, options);
+        codec.sendCreated(call.ctx(), answer);
     }
 
     private static Map<TargetId, Lineage> lineages(SyncPlan plan, boolean isRevert) {

@@ -1,6 +1,6 @@
 package dev.trimtab.feature.gitops.rest;
 
-import static dev.trimtab.api.rest.http.Dtos.each;
+import static dev.trimtab.contract.Dtos.each;
 
 import dev.trimtab.access.identity.Account;
 import dev.trimtab.access.identity.People;

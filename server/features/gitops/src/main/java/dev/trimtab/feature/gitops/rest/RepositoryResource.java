@@ -1,7 +1,7 @@
 package dev.trimtab.feature.gitops.rest;
 
-import static dev.trimtab.api.rest.http.Dtos.each;
-import static dev.trimtab.api.rest.http.Dtos.nullIfEmpty;
+import static dev.trimtab.contract.Dtos.each;
+import static dev.trimtab.contract.Dtos.nullIfEmpty;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.api.rest.call.Call;

@@ -2,7 +2,7 @@ package dev.trimtab.feature.rollouts.health;
 
 import com.google.common.collect.Maps;
 import com.google.common.math.IntMath;
-import dev.trimtab.api.rest.http.Dtos;
+import dev.trimtab.contract.Dtos;
 import dev.trimtab.contract.rollouts.LossDto;
 import dev.trimtab.contract.rollouts.LossesDto;
 import dev.trimtab.contract.rollouts.VerificationDto;

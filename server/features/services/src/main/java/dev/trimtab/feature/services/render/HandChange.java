@@ -64,7 +64,9 @@ record HandChange(
                 draft.namedPaths(),
                 draft.written(),
                 isMigration,
-                new Undone(after.served().model(), workspace.command().undone().get(target)),
+                new Undone(
+                        after.served().model(),
+                        workspace.command().provenance().undone().get(target)),
                 returns.removals().stream()
                         .map(one ->
                                 new Undone(after.served().model(), one.targets().get(target)))

@@ -86,7 +86,7 @@ public final class ServiceRenderer implements Renderer {
     public Map<TargetId, ClaimChanges> render(Workspace workspace) {
         Catalog before =
                 catalogs.in(workspace.before(TargetId.SYSTEM).orElseThrow().root());
-        if (TargetChange.isRedeploy(workspace.command().undone())) {
+        if (TargetChange.isRedeploy(workspace.command().provenance().undone())) {
             return new RedeployUndo(workspace, records)
                     .changes(claims(
                             workspace.after(),

@@ -1,6 +1,6 @@
 package dev.trimtab.feature.services.rest;
 
-import static dev.trimtab.api.rest.http.Dtos.nullIfEmpty;
+import static dev.trimtab.contract.Dtos.nullIfEmpty;
 
 import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.Json;

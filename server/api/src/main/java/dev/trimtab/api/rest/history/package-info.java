@@ -1,5 +1,0 @@
-/** The one history of changes, edits at devices and alarms. It merges three sources by time, and stores nothing. */
-@NullMarked
-package dev.trimtab.api.rest.history;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,33 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>dev.trimtab</groupId>
+    <artifactId>trimtab</artifactId>
+    <version>0.10.0</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>trimtab-changes</artifactId>
+  <name>Trimtab: the way of a change</name>
+
+  <dependencies>
+    <dependency>
+      <groupId>dev.trimtab</groupId>
+      <artifactId>trimtab-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.trimtab</groupId>
+      <artifactId>trimtab-queries</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.trimtab</groupId>
+      <artifactId>trimtab-reviews</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.trimtab</groupId>
+      <artifactId>trimtab-southbound</artifactId>
+    </dependency>
+  </dependencies>
+</project>

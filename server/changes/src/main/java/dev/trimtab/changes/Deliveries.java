@@ -1,0 +1,37 @@
+package dev.trimtab.changes;
+
+import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.log.TargetResult;
+import dev.trimtab.southbound.service.BackendResults;
+import java.time.Duration;
+import java.util.List;
+
+/** Waits for the backends of a change, and undoes it after a refusal where that is wanted. Thread-safe. */
+record Deliveries(BackendResults backends) {
+    /**
+     * Returns the answer with what the backends have said, if its request waits for them.
+     *
+     * @throws dev.trimtab.engine.failure.FailureException with {@code Refused} if the change was to be undone
+     */
+    Answer await(Change change, Answer answer) {
+        Duration patience = change.options().patience();
+        if (patience == null || answer.delivery() != null || answer.handedOver().isPresent()) {
+            return answer;
+        }
+        long begun = System.nanoTime();
+        CommitResult result = answer.result();
+        boolean undoes = change.options().how().undoesIfRefused();
+        BackendResults.Awaited awaited = result.index() > 0
+                ? backends.await(result, patience, change.principal(), undoes)
+                : new BackendResults.Awaited(List.of(), true);
+        List<TargetResult> unchanged = awaited.refusal().isPresent()
+                ? List.of()
+                : backends.awaitUnchanged(change.principal(), result, patience.minusNanos(System.nanoTime() - begun));
+        Answer delivered = answer.with(new Answer.Delivery(awaited.results(), awaited.isComplete(), unchanged));
+        return undoes && !awaited.isComplete()
+                ? delivered.withWarnings(
+                        List.of("undo-if-refused has ended with the wait. If a backend refuses transaction "
+                                + result.index() + " later, the transaction stays, and you have to undo it yourself"))
+                : delivered;
+    }
+}
