@@ -107,7 +107,7 @@ record DeferredRollouts(
     @Override
     public Verdict verdict(Principal reader, String id) {
         Progress progress = rollouts.whole(rollouts.require(reader, id));
-        Optional<Rollout> rollout = progress.rollout().filter(one -> one.kind() != null);
+        Optional<Rollout> rollout = progress.rollout().filter(one -> one.goal().kind() != null);
         List<Long> transactions = rollout.map(Rollout::own).orElse(List.of());
         Verdict.Stand stand = switch (progress.status()) {
             case SCHEDULED, RUNNING, PAUSED, GOING_BACK -> Verdict.Stand.OPEN;
