@@ -138,6 +138,7 @@ nav:
           - reference/commands.md
           - reference/portal.md
           - reference/history.md
+          - reference/choices.md
           - reference/rest.md
           - reference/gnmi.md
           - reference/refused-writes.md
