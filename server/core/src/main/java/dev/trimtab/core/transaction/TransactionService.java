@@ -61,6 +61,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -278,22 +279,28 @@ public final class TransactionService implements AutoCloseable {
     /** The same for a command that leaves out some of the {@code requested} operations. Its idempotency key stands for all of them. */
     public CommitResult commit(Command command, List<Operation> requested, BooleanSupplier abandoned) {
         return commit(
-                command, IdempotencyKey.of(command.idempotencyKey(), requested), AuditEvent.Action.CHANGE, abandoned);
+                command,
+                IdempotencyKey.of(command.terms().idempotencyKey(), requested),
+                AuditEvent.Action.CHANGE,
+                abandoned);
     }
 
     CommitResult commit(Command command, IdempotencyKey key, AuditEvent.Action action, BooleanSupplier abandoned) {
         List<CommitObserver.Observation> observations =
                 observers.stream().map(CommitObserver::begin).toList();
-        var stopwatch = new Stopwatch(index -> observations.forEach(one -> one.committed(index)));
+        var stopwatch = new Stopwatch(index -> {
+            confirmedCommits.committed(command, index);
+            observations.forEach(one -> one.committed(index));
+        });
         long shown = shown();
         try {
             Command allowed = rights.orProposal(command).allowing(standingConsent(command.principal()));
-            if (allowed.noOverwrite() && !allowed.dryRun() && !isUsed(allowed.principal(), key)) {
+            if (allowed.terms().noOverwrite() && !allowed.dryRun() && !isUsed(allowed.principal(), key)) {
                 requireNoOverwrite(allowed.asDryRun(), abandoned);
             }
             CommitResult result = carryOut(allowed, rights.check(allowed), key, abandoned, stopwatch);
             result.requireNoDenialBut(Check.LOCK); // a dry run shows the difference also while one has to wait
-            if (allowed.noOverwrite() && allowed.dryRun()) {
+            if (allowed.terms().noOverwrite() && allowed.dryRun()) {
                 overwrites.require(allowed, result.targets()); // of what it shows, so that it confirms no guess
             }
             answered(observations, stopwatch, result.index() > shown ? result.index() : 0, null);
@@ -372,10 +379,14 @@ public final class TransactionService implements AutoCloseable {
         return result;
     }
 
-    /** Commits the undo of a commit that was not confirmed. It has no bound on its size. */
-    CommitResult commitUndo(Command command) {
+    /**
+     * Commits the undo of a commit that was not confirmed. It has no bound on its size.
+     *
+     * @param onCommit gets the index of the transaction before any reader sees it
+     */
+    CommitResult commitUndo(Command command, LongConsumer onCommit) {
         CommitResult result =
-                carryOut(command, rights.check(command), IdempotencyKey.NONE, () -> false, new Stopwatch());
+                carryOut(command, rights.check(command), IdempotencyKey.NONE, () -> false, new Stopwatch(onCommit));
         audit.done(command, AuditEvent.Action.ROLLBACK, result);
         return withVisibleEffects(command, result);
     }

@@ -14,6 +14,7 @@ import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.RollbackCommand;
 import dev.trimtab.core.command.TargetChange;
+import dev.trimtab.core.command.Terms;
 import dev.trimtab.core.log.history.History;
 import dev.trimtab.core.transaction.RollbackService;
 import dev.trimtab.engine.tree.TreeEdits;
@@ -123,26 +124,28 @@ record Undos(Kernel kernel, Workflows workflows, Rollouts rollouts, Subjects sub
     /** A rollout gives all clusters one version, so it undoes another only if none has or had a third. */
     private Resumption earlierVersion(Principal principal, Progress progress) {
         Rollout done = progress.rollout().orElseThrow();
-        Deployment now = rollouts.deployment(principal, done.target(), done.deployment());
+        Goal goal = done.goal();
+        Deployment now = rollouts.deployment(principal, goal.target(), goal.deployment());
         List<String> others = now.clusters().stream()
                 .filter(one ->
-                        !(one.wanted().equals(done.version()) || one.wanted().equals(done.from()))
-                                || !done.previous()
-                                        .getOrDefault(one.name(), done.from())
-                                        .equals(done.from()))
+                        !(one.wanted().equals(goal.version()) || one.wanted().equals(goal.from()))
+                                || !done.members()
+                                        .previous()
+                                        .getOrDefault(one.name(), goal.from())
+                                        .equals(goal.from()))
                 .map(Cluster::name)
                 .toList();
         if (!others.isEmpty()) {
-            throw Planner.refusal("an undo would give " + done.from() + " to " + HealthCheck.names(others)
+            throw Planner.refusal("an undo would give " + goal.from() + " to " + HealthCheck.names(others)
                     + ", which had or got another version; start a rollout of the version that you want");
         }
         return new Resumption(
-                done.target(),
-                done.deployment(),
-                done.from(),
-                new Semver(done.version()).isGreaterThan(done.from()),
+                goal.target(),
+                goal.deployment(),
+                goal.from(),
+                new Semver(goal.version()).isGreaterThan(goal.from()),
                 0,
-                done.waves().subList(0, done.wave()).reversed(),
+                done.position().waves().subList(0, done.position().wave()).reversed(),
                 new TreeMap<>(),
                 new TreeMap<>(),
                 null);
@@ -151,11 +154,12 @@ record Undos(Kernel kernel, Workflows workflows, Rollouts rollouts, Subjects sub
     private Tried tryOut(Principal principal, Progress progress, String comment) {
         String id = progress.instance().id();
         Rollout done = progress.rollout().orElseThrow();
-        List<Long> indexes = new ArrayList<>(done.inEffect().reversed());
+        List<Long> indexes = new ArrayList<>(done.commits().inEffect().reversed());
         byRollout()
                 .get(id)
-                .forEach(
-                        aborted -> rollouts.whole(aborted).rollout().ifPresent(one -> indexes.removeAll(one.undone())));
+                .forEach(aborted -> rollouts.whole(aborted)
+                        .rollout()
+                        .ifPresent(one -> indexes.removeAll(one.commits().undone())));
         // The undo of a member that had caught up is in effect, and is not to be undone.
         indexes.removeIf(index -> changes(index).values().stream()
                 .anyMatch(change -> change.lineage().isUndo()));
@@ -197,7 +201,7 @@ record Undos(Kernel kernel, Workflows workflows, Rollouts rollouts, Subjects sub
                         && !one.getValue().edits().isEmpty())
                 .map(one -> one.getKey().value())
                 .collect(Collectors.toCollection(TreeSet::new));
-        String name = done.waves().reversed().stream()
+        String name = done.position().waves().reversed().stream()
                 .filter(wave -> wave.clusters().stream().anyMatch(changed::contains))
                 .map(Rollout.Wave::name)
                 .findFirst()
@@ -218,9 +222,10 @@ record Undos(Kernel kernel, Workflows workflows, Rollouts rollouts, Subjects sub
         Set<String> kept = new TreeSet<>();
         for (long index : undo.transactions()) {
             if (undo.keepsNewer() || undone.isEmpty()) {
-                Command one = rollbacks.undoing(new RollbackCommand(principal, index, "", "", true), undo.keepsNewer());
+                Command one = rollbacks.undoing(
+                        new RollbackCommand(principal, index, new Terms("", "", true)), undo.keepsNewer());
                 operations.addAll(one.operations());
-                undone.putAll(one.undone());
+                undone.putAll(one.provenance().undone());
                 lineages.putAll(one.lineages());
                 rollbacks.changedSince(index).forEach(target -> kept.add(target.value()));
             } else {
@@ -234,15 +239,8 @@ record Undos(Kernel kernel, Workflows workflows, Rollouts rollouts, Subjects sub
                     + (kept.isEmpty() ? "" : ": all its values have changed since"));
         }
         CommitResult result = kernel.transactions()
-                .commit(new Command(
-                                principal,
-                                operations,
-                                "",
-                                "",
-                                Map.of(),
-                                true,
-                                List.of(),
-                                principal.source().undo())
+                .commit(new Command(principal, operations, "", "", Map.of(), true)
+                        .from(principal.source().undo())
                         .undoing(undone)
                         .withLineages(lineages));
         return kept.isEmpty()
