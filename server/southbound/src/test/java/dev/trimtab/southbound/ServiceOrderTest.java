@@ -251,6 +251,18 @@ class ServiceOrderTest {
         assertThat(device.configuration()).contains(all);
     }
 
+    @Test
+    void valueThatTheDeviceHadBeforeAServiceStaysAfterIt() throws Exception {
+        device.configure("/policy", "[\"X\",\"Y\"]");
+        sendPolicies("X", "Y", "a");
+
+        sendPolicies("Y", "a");
+        assertThat(device.configuration()).contains("[\"X\",\"Y\",\"a\"]");
+
+        sendPolicies();
+        assertThat(device.configuration()).contains("[\"X\",\"Y\"]");
+    }
+
     /** Entries named p are people's, and all others a service's. A star says that it owns the list. */
     private void send(String entries) throws Exception {
         List<String> ids = Splitter.on(' ').omitEmptyStrings().splitToList(entries.replace("*", ""));
