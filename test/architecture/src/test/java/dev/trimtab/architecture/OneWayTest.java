@@ -25,11 +25,13 @@ import java.nio.file.Path;
 class OneWayTest {
     private static final DescribedPredicate<JavaClass> MAKE_CHANGES = DescribedPredicate.describe(
             "are of an edge and make changes",
-            one -> isOfEdge(one) && one.getAccessesFromSelf().stream().anyMatch(access -> is(access, ChangeService.class, "make")));
+            one -> isOfEdge(one)
+                    && one.getAccessesFromSelf().stream().anyMatch(access -> is(access, ChangeService.class, "make")));
 
     private static final DescribedPredicate<JavaClass> ENCODE_ANSWERS = DescribedPredicate.describe(
             "are of an edge and encode the answers to changes",
-            one -> isOfEdge(one) && one.getAccessesFromSelf().stream().anyMatch(access -> is(access, Answer.class, "result")));
+            one -> isOfEdge(one)
+                    && one.getAccessesFromSelf().stream().anyMatch(access -> is(access, Answer.class, "result")));
 
     @ArchTest
     static final ArchRule EDGES_MAKE_CHANGES_WITHOUT_DELIVERY = noClasses()
@@ -59,15 +61,20 @@ class OneWayTest {
     /** The rules above would pass if they selected nothing. */
     @ArchTest
     static void bothEdgesHaveClassesThatMakeChanges(JavaClasses all) {
-        assertThat(all.that(MAKE_CHANGES)).extracting(JavaClass::getSimpleName).contains("SetCall", "TransactionWrites");
-        assertThat(all.that(ENCODE_ANSWERS)).extracting(JavaClass::getSimpleName).contains("SetOutcomes", "ChangeCodec");
+        assertThat(all.that(MAKE_CHANGES))
+                .extracting(JavaClass::getSimpleName)
+                .contains("SetCall", "TransactionWrites");
+        assertThat(all.that(ENCODE_ANSWERS))
+                .extracting(JavaClass::getSimpleName)
+                .contains("SetOutcomes", "ChangeCodec");
     }
 
     @ArchTest
     static void wayOfAChangeStaysShort(JavaClasses unused) throws IOException {
         Path home = Path.of(System.getProperty("trimtab.home"));
 
-        assertThat(Files.readAllLines(home.resolve("server/changes/src/main/java/dev/trimtab/changes/ChangeService.java")))
+        assertThat(Files.readAllLines(
+                        home.resolve("server/changes/src/main/java/dev/trimtab/changes/ChangeService.java")))
                 .hasSizeLessThan(200);
     }
 

@@ -107,7 +107,8 @@ class RecogniserTest {
             })
     void formMakesAValueSecret(String value) {
         assertThat(SecretForms.areIn(value)).isTrue();
-        assertThat(SecretForms.areIn("{\"text\":\"first line\\n" + value.replace("\n", "\\n") + "\"}")).isTrue();
+        assertThat(SecretForms.areIn("{\"text\":\"first line\\n" + value.replace("\n", "\\n") + "\"}"))
+                .isTrue();
         assertThat(SecretForms.masked("it refuses '" + value + "'"))
                 .contains(SecretForms.MASK)
                 .doesNotContain("hush");

@@ -1,12 +1,12 @@
 package dev.trimtab.core.target;
 
-import dev.trimtab.engine.schema.SecretPaths;
-import java.util.Set;
-import java.util.List;
 import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.SecretPaths;
 import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.YangResources;
+import java.util.List;
+import java.util.Set;
 
 /** The model of the server's own configuration, which the target {@code system} has. */
 public final class SystemModel {
@@ -39,7 +39,8 @@ public final class SystemModel {
                         .imported("META-INF/yang", "ietf-inet-types@2013-07-15", "ietf-yang-types@2013-07-15")
                         .sources()));
         // The YANG of a model has examples of hashes, and may be large.
-        model.mark(new SecretPaths(SecretPaths.Defaults.VALUES, List.of(), Set.of(), Set.of("/system/models/model/source")));
+        model.mark(new SecretPaths(
+                SecretPaths.Defaults.VALUES, List.of(), Set.of(), Set.of("/system/models/model/source")));
         return model;
     }
 }

@@ -2,12 +2,11 @@ package dev.trimtab.engine.schema;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.google.common.cache.LoadingCache;
-import com.google.common.cache.CacheLoader;
-import com.google.common.cache.CacheBuilder;
-import java.util.Base64;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.cache.CacheBuilder;
+import com.google.common.cache.CacheLoader;
+import com.google.common.cache.LoadingCache;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.json.Decoded;
 import dev.trimtab.engine.json.Jackson;
@@ -17,6 +16,7 @@ import dev.trimtab.model.Value;
 import dev.trimtab.model.secret.SecretContent;
 import dev.trimtab.model.secret.SecretDocuments;
 import dev.trimtab.model.secret.SecretForms;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
@@ -40,7 +40,8 @@ public final class HeldSecrets {
     /** Whether a key may be the name of a secret. The labels of all targets have the same few keys. */
     private static final LoadingCache<String, Boolean> NAMES_SECRET = CacheBuilder.newBuilder()
             .maximumSize(1000)
-            .build(CacheLoader.from(key -> !SecretDocuments.in(List.of(key), "any").isEmpty()));
+            .build(CacheLoader.from(
+                    key -> !SecretDocuments.in(List.of(key), "any").isEmpty()));
 
     private HeldSecrets() {}
 

@@ -1,7 +1,5 @@
 package dev.trimtab.engine.tree;
 
-import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodeContainer;
-import org.opendaylight.yangtools.yang.data.api.schema.MapEntryNode;
 import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.engine.schema.LoadedModel;
@@ -11,7 +9,9 @@ import dev.trimtab.model.Violation;
 import dev.trimtab.model.secret.SecretForms;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.opendaylight.yangtools.yang.data.api.schema.MapEntryNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodeContainer;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodes;
 
 /** Finds the entries that a change would add with a secret in a key that nobody has marked. Every reader would see it in their paths. */
@@ -41,7 +41,8 @@ public final class KeysWithSecrets {
 
     private static boolean hasSuchKey(NormalizedNode node) {
         return (node instanceof MapEntryNode entry
-                        && entry.name().values().stream().anyMatch(key -> key instanceof String text && SecretForms.areIn(text)))
+                        && entry.name().values().stream()
+                                .anyMatch(key -> key instanceof String text && SecretForms.areIn(text)))
                 || (node instanceof NormalizedNodeContainer<?> container
                         && container.body().stream().anyMatch(KeysWithSecrets::hasSuchKey));
     }

@@ -35,7 +35,10 @@ public final class InvalidValueException extends RuntimeException {
 
     /** The same without a word of the value, which is secret. The message of a pattern has none. */
     public InvalidValueException withoutValue() {
-        return rule.equals("pattern") ? this : new InvalidValueException(rule, "the value, which is secret, does not fit the type of its leaf", appTag);
+        return rule.equals("pattern")
+                ? this
+                : new InvalidValueException(
+                        rule, "the value, which is secret, does not fit the type of its leaf", appTag);
     }
 
     public static InvalidValueException type(String message) {
