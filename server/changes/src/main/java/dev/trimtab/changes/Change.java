@@ -27,7 +27,7 @@ public record Change(Principal principal, What what, Options options) {
     /** Returns the request for a command that a part of the server has built. Nobody waits for its backends. */
     public static Change of(Command command) {
         Confirmation confirmation = command.confirmation();
-        How how = confirmation == null ? How.AT_ONCE : new How.Timed(confirmation, false);
+        How how = confirmation == null ? new How.AtOnce(false) : new How.Timed(confirmation, false);
         return new Change(command.principal(), new What.OfServer(command, null), Options.of(command.terms(), how));
     }
 

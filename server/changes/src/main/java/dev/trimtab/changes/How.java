@@ -7,8 +7,6 @@ import org.jspecify.annotations.Nullable;
 
 /** How and when a change takes effect. {@link Choices} makes one of a request's options, and refuses the mixes that have no case here. */
 public sealed interface How {
-    How AT_ONCE = new AtOnce(false);
-
     /** Whether the whole transaction is undone if a backend refuses it while the request waits. */
     default boolean undoesIfRefused() {
         return false;

@@ -75,7 +75,7 @@ public final class RequestCommits {
     /** Says why the commit of a proposal would fail now, although it has its approvals. */
     public Optional<String> obstacle(Principal principal, ChangeRequest request) {
         try {
-            var _ = proposal(principal, request, Options.of(Terms.NONE.asDryRun(), How.AT_ONCE));
+            var _ = proposal(principal, request, Options.of(Terms.NONE.asDryRun(), new How.AtOnce(false)));
             return Optional.empty();
         } catch (FailureException e) {
             return Optional.of(e.failure().message());

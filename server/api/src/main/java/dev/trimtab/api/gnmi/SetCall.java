@@ -158,7 +158,7 @@ final class SetCall {
         if (!change.what().equals(new What.Operations(List.of(), Map.of()))
                 || change.isDryRun()
                 || change.terms().noOverwrite()
-                || !change.options().how().equals(How.AT_ONCE)) {
+                || !change.options().how().equals(new How.AtOnce(false))) {
             throw Extensions.malformed("a commit cannot be amended: a Set that confirms, cancels or extends one has no"
                     + " operations, no dry run, no proposal, no undo, no check for overwriting and no expected revision,"
                     + " and neither imports, verifies nor has a start time");

@@ -1,9 +1,10 @@
-package dev.trimtab.api.rest.transaction;
+package dev.trimtab.api.rest.history;
 
 import dev.trimtab.api.platform.FeaturePorts;
 import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.CsvAnswer;
 import dev.trimtab.api.rest.http.Query;
+import dev.trimtab.api.rest.transaction.TransactionResource;
 import dev.trimtab.contract.table.HistoryCsv;
 import dev.trimtab.contract.transactions.HistoryPageDto;
 import dev.trimtab.core.Kernel;
