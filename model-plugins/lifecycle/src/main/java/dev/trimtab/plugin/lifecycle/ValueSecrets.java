@@ -69,7 +69,7 @@ public final class ValueSecrets implements SecretContent {
                         null,
                         "A secret is at " + paths + " in the Helm values, and would reach Git as plain text."
                                 + " Give it in the list value, with the leaf secret for a string, or the leaf"
-                                + " secret-json for a list, a map or a number.",
+                                + " secret-json for a list, a map or a number. Do that also if it only looks like a secret.",
                         null));
     }
 

@@ -11,6 +11,8 @@ public interface SecretContent {
     Set<String> leaves();
 
     /**
+     * Whether the text of one of those leaves has a secret.
+     *
      * @param leaf the leaf's name without its module
      * @param key the key of the list entry that has the leaf; empty if there is none
      */

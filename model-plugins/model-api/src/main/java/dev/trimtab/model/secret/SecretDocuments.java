@@ -1,5 +1,7 @@
 package dev.trimtab.model.secret;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.trimtab.model.secret.SecretNames.Verdict;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -23,29 +25,36 @@ public final class SecretDocuments {
     private static final Pattern HOLDS_REFERENCES =
             Pattern.compile("\\bexisting\\b|\\bsecret keys$|\\bkey mapping$|\\bref$|\\bvalue from$");
 
-    private static final Pattern REFERS =
-            Pattern.compile("\\bsecret key (?!base$)\\w|\\b(?:password|token|user|username) key$"
-                    + "|\\b(?:pull|tls|ca|cert|certificate|from|env|vars|config|credentials?) secret$");
+    private static final Pattern REFERS = Pattern.compile("\\bsecret key (?!base$)\\w|\\b(?:password|token|user|username) key$"
+            + "|^checksum |\\bproxy pass$|\\b(?:num|max|min) tokens$");
 
-    private static final Pattern DOUBTFUL = Pattern.compile("\\b(?:op|auth|licen[cs]e|salt|key base)$");
+    /** Most charts take the name of a Secret here, and some take the secret. */
+    private static final Pattern MAY_REFER = Pattern.compile(
+            "\\b(?:pull|tls|ca|certs?|certificates?|jks|keystore|truststore|params?|from|env|vars|configs?|credentials?|auth) secret$");
+
+    private static final Pattern DOUBTFUL = Pattern.compile("\\b(?:op|auth|licen[cs]e|salt|key base|routing key)$");
     private static final Pattern HOLDS_SECRETS = Pattern.compile("\\b(?:secrets?|credentials?|passwords)\\b");
+    private static final Pattern AUTHORIZATION = Pattern.compile("(?i)(?:bearer|basic|token) \\S+");
 
-    /** Nothing, a switch, a file, or a variable. */
-    private static final Pattern NO_VALUE =
-            Pattern.compile("(?s)\\s*|true|false|(?:/[a-z0-9_.-]++){2,20}|.*(?:" + SecretForms.PLACEHOLDER + ").*");
+    /** Nothing, a switch, a file, a variable, or a place in a vault. */
+    private static final Pattern NO_VALUE = Pattern.compile("(?s)\\s*|true|false|(?:/[a-z0-9_.-]++){2,20}|(?:/[\\w-]++){0,20}/[\\w-]++\\.\\w++"
+            + "|\\$[A-Z_][A-Z0-9_]*|(?:vault:|ref\\+\\w+://).*|.*(?:" + SecretForms.PLACEHOLDER + ").*");
 
     private static final Pattern RANDOM =
             Pattern.compile("\\p{XDigit}{16,}|(?=.*[0-9])(?=.*[a-z])(?=.*[A-Z])[\\w+/=.-]{16,}");
 
-    /** A line of a file that a chart takes as one text. */
+    /** A setting within a text: a line of a file, or {@code name=value} among arguments. */
     private static final Pattern ASSIGNMENT = Pattern.compile(
-            "(?m)^[ \\t]*+(?:export )?\"?([\\w.-]{1,100}+)\"?[ \\t]*+[:=][ \\t]*+[\"']?([^\\s\"']++)[\"']?,?[ \\t]*+$");
+            "(?m)(?:^[ \\t]*+\"?([\\w.-]{1,100}+)\"?(?:[ \\t]*+=[ \\t]*+|:[ \\t]++|(?<=requirepass|masterauth) )(?=\\S++[ \\t]*+$)"
+                    + "|(?<!\\S)([\\w.-]{1,100}+)=)[\"']?([^\\s\"']++)");
 
     private final List<Found> found = new ArrayList<>();
 
     private SecretDocuments() {}
 
     /**
+     * Returns the values that are secrets, or may be.
+     *
      * @param names the names under which the document stands, from the top; none for a whole file
      * @param document maps, collections and scalars
      */
@@ -74,34 +83,55 @@ public final class SecretDocuments {
             case null -> {}
             case Collection<?> list -> list.forEach(one -> look(names, one));
             case Map<?, ?> map ->
-                map.forEach((key, value) -> look(below(names, nameOf(key.toString(), map.get("name"))), value));
-            default -> judge(names, node.toString());
+                map.forEach((key, value) -> {
+                    List<String> below = below(names, nameOf(key.toString(), map.get("name")));
+                    if (key.equals("key") && map.containsKey("name") && value instanceof String text) {
+                        judge(below, text, Verdict.DOUBTFUL); // {name: db, key: password} selects a key of a Secret
+                    } else {
+                        look(below, value);
+                    }
+                });
+            default -> {
+                String text = node.toString();
+                if (!judge(names, text, verdict(names, text))) {
+                    ASSIGNMENT.matcher(text).results().forEach(setting -> {
+                        List<String> below = below(names, requireNonNullElse(setting.group(1), setting.group(2)));
+                        judge(below, setting.group(3), verdict(below, setting.group(3)));
+                    });
+                }
+            }
         }
     }
 
-    private void judge(List<String> names, String text) {
-        Verdict verdict = names.isEmpty() || NO_VALUE.matcher(text).matches() ? Verdict.SILENT : verdict(names);
+    /** Notes a value that is a secret or may be one, and returns whether that is sure. */
+    private boolean judge(List<String> names, String text, Verdict verdict) {
         boolean isSure = verdict == Verdict.SECRET
                 || (verdict == Verdict.DOUBTFUL && RANDOM.matcher(text).matches())
                 || SecretForms.areIn(text);
         if (isSure || verdict == Verdict.DOUBTFUL) {
             found.add(new Found(String.join(".", names), text, isSure));
         }
-        if (!isSure && text.indexOf('\n') >= 0) {
-            ASSIGNMENT.matcher(text).results().forEach(line -> judge(below(names, line.group(1)), line.group(2)));
-        }
+        return isSure;
     }
 
-    private static Verdict verdict(List<String> names) {
+    private static Verdict verdict(List<String> names, String text) {
+        if (names.isEmpty() || NO_VALUE.matcher(text).matches()) {
+            return Verdict.SILENT;
+        }
         List<String> words = names.stream().map(SecretNames::words).toList();
-        if (REFERS.matcher(words.getLast()).find() || words.stream().anyMatch(HOLDS_REFERENCES.asPredicate())) {
+        String last = words.getLast();
+        String parent = words.size() > 1 ? words.get(words.size() - 2) : "";
+        if (REFERS.matcher(last).find() || words.stream().anyMatch(HOLDS_REFERENCES.asPredicate())) {
             return Verdict.REFERENCE;
         }
+        if (parent.equals("string data") || (last.endsWith("authorization") && AUTHORIZATION.matcher(text).matches())) {
+            return Verdict.SECRET;
+        }
+        if (DOUBTFUL.matcher(last).find() || MAY_REFER.matcher(last.equals("secret") && parent.equals("tls") ? "tls secret" : last).find()) {
+            return Verdict.DOUBTFUL;
+        }
         Verdict verdict = SecretNames.of(names);
-        boolean isDoubtful = DOUBTFUL.matcher(words.getLast()).find()
-                || (words.size() > 1
-                        && HOLDS_SECRETS.matcher(words.get(words.size() - 2)).find());
-        return verdict == Verdict.SILENT && isDoubtful ? Verdict.DOUBTFUL : verdict;
+        return verdict == Verdict.SILENT && HOLDS_SECRETS.matcher(parent).find() ? Verdict.DOUBTFUL : verdict;
     }
 
     private static List<String> below(List<String> names, String name) {

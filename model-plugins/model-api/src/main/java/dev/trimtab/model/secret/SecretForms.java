@@ -27,6 +27,9 @@ public final class SecretForms {
             "%[\\^+@]%[#@]\\S{8,}+",
             "(?<![\\w./+=])[\\w./+=]{20,}+ hash2?\\b",
             "(?<=(?:password|key|key-string|md5) 7 )[0-9]{2}[0-9A-Fa-f]{4,}+\\b",
+            // The address of a chat's webhook, and the login in a data source name of Go.
+            "(?<=://hooks\\.slack\\.com/services/)\\w++/\\w++/\\w++",
+            "(?<![\\w.-])[\\w.-]{1,64}+:" + PASSWORD + "[^\\s\"]{1,256}(?=@tcp\\()",
             // The password of a URL. A port is none.
             "(?<=://)(?!\\[)[^\\s/:@\"]{0,256}+:(?![0-9]{1,5}(?:[/?,;]|\\s|$))" + PASSWORD + "[^\\s\"]{1,256}(?=@)",
             "(?<=[?&;](?i:password|passwd|pwd)=)" + PASSWORD + "[^\\s&;\"]++"));
@@ -51,6 +54,7 @@ public final class SecretForms {
                 case 'd', 'D' -> text.charAt(i + 1) == '=';
                 case '{' -> Character.isUpperCase(text.charAt(i + 1));
                 case ' ' -> text.startsWith(" hash", i) || text.startsWith(" 7 ", i);
+                case '.' -> text.startsWith(".slack.", i);
                 case 'K' -> text.startsWith("KEY", i);
                 case 'L' -> text.startsWith("LS0t", i);
                 default -> false;

@@ -41,7 +41,7 @@ public final class SecretNames {
             "wep|wpa[0-9]?|radius|tacacs|server|client|session|clear|hex|ascii|account|unseal");
 
     private static final Pattern SECRET = Pattern.compile("(?:" + PASSWORD + "|secret|psk|keystring)[0-9]*$"
-            + "|\\b(?:(?:old|new|db|auth|admin|root|user|bind)?pass|pw|pin|puk|cak|opc|passkey|passwords|tokens?)$"
+            + "|\\b(?:(?:old|new|db|auth|admin|root|user|bind)?(?:pass|pw)|pin|puk|cak|opc|passkey|requirepass|masterauth|erlang cookie|passwords|tokens?)$"
             + "|\\b(?:" + PURPOSE + "|preshared) ?keys?[0-9]*$"
             + "|\\b(?:api|auth|access)token$|^ki$|\\bkeying$");
 
@@ -69,7 +69,7 @@ public final class SecretNames {
 
     private SecretNames() {}
 
-    /** @param names those of a text and of the nodes above it, from the top; at least one */
+    /** Judges a text by its name and those of the nodes above it, from the top. There is at least one name. */
     public static Verdict of(List<String> names) {
         return alone(names.getLast()).orElseGet(() -> withParents(names.subList(0, names.size() - 1), names.getLast()));
     }

@@ -1,5 +1,9 @@
 package dev.trimtab.api.gnmi;
 
+import java.util.Set;
+import com.google.common.base.Ascii;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -37,6 +41,9 @@ import org.jspecify.annotations.Nullable;
 final class CallMetadata implements ServerInterceptor {
     private static final long WAIT_SECONDS_MAX = 86_400;
     private static final Name[] NAMES = Name.values();
+    private static final Set<String> KNOWN = Stream.concat(
+                    Stream.of(NAMES).map(name -> name.key.name()), Stream.of("trimtab-request"))
+            .collect(Collectors.toUnmodifiableSet());
     private static final Context.Key<Given> GIVEN = Context.key("options in the metadata");
 
     /** The keys. Each is {@code trimtab-} and the name that REST has for the same thing. */
@@ -65,11 +72,15 @@ final class CallMetadata implements ServerInterceptor {
 
     /** The texts of one call. Of a key that is there more than once, the last text counts. */
     static final class Given {
-        private static final Given NONE = new Given(Map.of());
+        private static final Given NONE = new Given(Map.of(), null);
 
         private final Map<Name, List<String>> texts;
 
-        private Given(Map<Name, List<String>> texts) {
+        /** A key that looks like one of ours, and is none. */
+        private final @Nullable String unknown;
+
+        private Given(Map<Name, List<String>> texts, @Nullable String unknown) {
+            this.unknown = unknown;
             this.texts = texts;
         }
 
@@ -84,6 +95,10 @@ final class CallMetadata implements ServerInterceptor {
         }
 
         Choices choices(SetOptions options, @Nullable Confirmation confirmation) {
+            if (unknown != null) { // a mistyped choice would let the change through without it
+                throw Extensions.malformed("there is no metadata " + Ascii.truncate(unknown, 80, "...") + "; there are "
+                        + Stream.of(NAMES).map(name -> name.key.name()).collect(Collectors.joining(", ")));
+            }
             return new Choices(
                     confirmation,
                     isTrue(Name.PROPOSE) || options.getPropose(),
@@ -212,7 +227,13 @@ final class CallMetadata implements ServerInterceptor {
                 texts.put(name, ImmutableList.copyOf(all));
             }
         }
-        Given given = texts.isEmpty() ? Given.NONE : new Given(texts);
+        String unknown = null;
+        for (String key : headers.keys()) {
+            if (key.startsWith("trimtab-") && !KNOWN.contains(key) && !key.startsWith("trimtab-sender-")) {
+                unknown = key;
+            }
+        }
+        Given given = texts.isEmpty() && unknown == null ? Given.NONE : new Given(texts, unknown);
         return Contexts.interceptCall(Context.current().withValue(GIVEN, given), call, headers, next);
     }
 }

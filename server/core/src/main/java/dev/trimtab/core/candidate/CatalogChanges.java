@@ -1,5 +1,6 @@
 package dev.trimtab.core.candidate;
 
+import dev.trimtab.engine.migration.OpenedSecrets;
 import dev.trimtab.core.command.Migrated;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.port.plugin.Plugins;
@@ -174,13 +175,13 @@ final class CatalogChanges {
         var question = new MigrateTarget(settings.target(), way.get(), root);
         answers.find(question).ifPresent(result -> {
             switch (result) {
-                case MigrationResult.Migrated(ContainerNode made, var notes) ->
-                    begin(
-                            existing,
-                            to,
-                            root,
-                            (ContainerNode) CanonicalTree.of(to.model(), made).root(),
-                            notes);
+                case MigrationResult.Migrated(ContainerNode made, var notes) -> {
+                    List<Violation> opened = OpenedSecrets.of(existing.served().model(), root, to.model(), made);
+                    if (!opened.isEmpty()) {
+                        throw new Failure.Invalid(settings.target(), opened).asException();
+                    }
+                    begin(existing, to, root, (ContainerNode) CanonicalTree.of(to.model(), made).root(), notes);
+                }
                 case MigrationResult.Refused(var reasons) ->
                     throw new Failure.Invalid(settings.target(), reasons).asException();
             }

@@ -73,7 +73,7 @@ public sealed interface Failure {
         @Override
         public String message() {
             if (transaction == 0) {
-                return "the idempotency key has started an instance with another workflow, version or input";
+                return "the idempotency key has started another rollout, or an instance with another workflow, version or input";
             }
             return "the idempotency key '" + key + "' was used for another change, transaction " + transaction
                     + "; nothing was changed. Send this change with a new key";
@@ -177,7 +177,8 @@ public sealed interface Failure {
             return id.isEmpty()
                     ? "the outcome is not known; send the change again with the same idempotency key,"
                             + " or look for it among your own transactions before you try again"
-                    : "the outcome is not known; look for transaction " + id + " before you try again";
+                    : "the outcome is not known; look for transaction " + id + " before you try again. If the transaction is there,"
+ + " it stays also if a backend refuses it later";
         }
     }
 

@@ -149,7 +149,7 @@ final class TreeWalk {
     }
 
     private void value(SchemaNode schema, NormalizedNode node, WalkPlace at, boolean holdsSecret) throws IOException {
-        boolean isMasked = schema.isSecret() ? Mask.isIn(node) : Mask.isTextOf(node) && !schema.isKey();
+        boolean isMasked = schema.isSecret() ? Mask.isIn(node) : isKept(schema, node);
         if (isMasked || ((holdsSecret || schema.isSecret()) && !reveals(schema, at))) {
             sink.masked(schema, at.path());
             return;
@@ -160,6 +160,11 @@ final class TreeWalk {
             case LEAF_LIST -> sink.leafList(schema, Places.values(node), at.path(), annotated);
             default -> sink.any(schema, (String) node.body(), at.path(), annotated);
         }
+    }
+
+    /** Whether a leaf whose type refuses the mask's text has the mask. */
+    private static boolean isKept(SchemaNode schema, NormalizedNode node) {
+        return schema.kind() == SchemaNode.Kind.LEAF_LIST ? Mask.isTextOf(node) : node.body() == Mask.KEPT;
     }
 
     private boolean reveals(SchemaNode leaf, WalkPlace at) {

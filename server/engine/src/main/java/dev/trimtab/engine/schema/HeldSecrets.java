@@ -2,15 +2,12 @@ package dev.trimtab.engine.schema;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.cache.CacheBuilder;
 import com.google.common.cache.CacheLoader;
 import com.google.common.cache.LoadingCache;
-import dev.trimtab.engine.failure.FailureException;
-import dev.trimtab.engine.json.Decoded;
-import dev.trimtab.engine.json.Jackson;
-import dev.trimtab.engine.json.JsonReader;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Value;
 import dev.trimtab.model.secret.SecretContent;
@@ -57,7 +54,8 @@ public final class HeldSecrets {
 
     /** Whether a leaf of a container or a list entry is one. */
     public static boolean in(SchemaNode leaf, @Nullable DataContainerNode parent, NormalizedNode node) {
-        return in(leaf, leaf.hasContent() ? keyOf(parent) : "", node);
+        String key = leaf.hasContent() ? keyOf(parent) : "";
+        return leaf.kind() == SchemaNode.Kind.LEAF ? inValue(leaf, key, node.body()) : in(leaf, key, node);
     }
 
     /** Whether a value of the leaf at a path makes it one. The value is a node's body, its text, or a {@link Value}. */
@@ -94,19 +92,6 @@ public final class HeldSecrets {
         return json != null && (node.hasContent() || SecretForms.areIn(json));
     }
 
-    /** Whether a node's JSON has one. JSON that does not fit the model has one if it {@linkplain #mayBeIn may}. */
-    public static boolean inJson(LoadedModel model, Instance at, @Nullable String json) {
-        if (json == null || !mayBeIn(at.schema(), json)) {
-            return false;
-        }
-        try {
-            Decoded decoded = JsonReader.read(model, at, json.getBytes(UTF_8), false, Content.ALL);
-            return decoded.node() == null || !decoded.violations().isEmpty() || in(at, decoded.node());
-        } catch (FailureException _) {
-            return true;
-        }
-    }
-
     private static boolean in(SchemaNode schema, String key, NormalizedNode node) {
         if (!(node instanceof NormalizedNodeContainer<?> container)) {
             return inValue(schema, key, node.body());
@@ -127,6 +112,7 @@ public final class HeldSecrets {
     private static boolean inValue(SchemaNode leaf, String key, Object value) {
         return switch (value) {
             case String text -> inText(leaf, key, text);
+            case Number _, Boolean _ -> false;
             case byte[] bytes -> inText(leaf, key, Base64.getEncoder().encodeToString(bytes));
             case Value.Text(String text) -> inText(leaf, key, text);
             case Value.Binary(byte[] bytes) -> inValue(leaf, key, bytes);
@@ -162,10 +148,15 @@ public final class HeldSecrets {
             return NAMES_SECRET.getUnchecked(key) && SecretDocuments.areIn(List.of(key), text);
         }
         try {
-            return SecretDocuments.areIn(List.of(leaf.name()), Jackson.JSON.readValue(text, Object.class));
+            return SecretDocuments.areIn(List.of(leaf.name()), Anydata.JSON.readValue(text, Object.class));
         } catch (JsonProcessingException _) {
             return true;
         }
+    }
+
+    /** Has the mapper, which is made at the first use. The engine's own lies in a package above this one. */
+    private static final class Anydata {
+        static final ObjectMapper JSON = new ObjectMapper();
     }
 
     private static String keyOf(@Nullable DataContainerNode parent) {

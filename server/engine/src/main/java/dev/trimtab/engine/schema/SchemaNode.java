@@ -426,7 +426,7 @@ public final class SchemaNode {
         marks = all;
     }
 
-    /** @param open the nodes at and below which no value is taken for a secret */
+    /** Notes the nodes at and below which no value is taken for a secret. */
     void callPublic(Set<SchemaNode> open) {
         calledPublic = open.contains(this) || (parent != null && parent.calledPublic);
         children.forEach(child -> child.callPublic(open));

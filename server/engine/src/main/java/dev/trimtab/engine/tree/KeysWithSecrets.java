@@ -1,5 +1,6 @@
 package dev.trimtab.engine.tree;
 
+import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.engine.schema.LoadedModel;
@@ -23,6 +24,9 @@ public final class KeysWithSecrets {
     /** One violation for each. {@code before} and {@code after} are roots. */
     public static List<Violation> in(
             LoadedModel model, List<Edit> edits, @Nullable NormalizedNode before, @Nullable NormalizedNode after) {
+        if (after == null) {
+            return List.of();
+        }
         return edits.stream()
                 .filter(edit -> edit instanceof Edit.Put put && put.json().contains("{"))
                 .map(edit -> PathResolver.logged(model, edit.path()))
@@ -39,6 +43,17 @@ public final class KeysWithSecrets {
                 .toList();
     }
 
+    /** The paths of such keys in the schema, for a whole configuration. */
+    public static List<String> stored(LoadedModel model, NormalizedNode root) {
+        return hasSuchKey(root)
+                ? SecretLeaves.matching(Instance.root(model), root, leaf -> isNew(leaf, null)).stream()
+                        .map(key -> key.instance().schema().toString())
+                        .distinct()
+                        .sorted()
+                        .toList()
+                : List.of();
+    }
+
     private static boolean hasSuchKey(NormalizedNode node) {
         return (node instanceof MapEntryNode entry
                         && entry.name().values().stream()
@@ -50,6 +65,6 @@ public final class KeysWithSecrets {
     private static boolean isNew(Match leaf, @Nullable NormalizedNode before) {
         return leaf.node().body() instanceof String text
                 && HeldSecrets.inKey(leaf.instance().schema(), text)
-                && NormalizedNodes.findNode(before, leaf.instance().id()).isEmpty();
+                && (before == null || NormalizedNodes.findNode(before, leaf.instance().id()).isEmpty());
     }
 }

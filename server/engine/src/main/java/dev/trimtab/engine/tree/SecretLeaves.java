@@ -1,5 +1,11 @@
 package dev.trimtab.engine.tree;
 
+import java.nio.charset.StandardCharsets;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.Content;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.json.JsonReader;
+import dev.trimtab.engine.json.Decoded;
 import dev.trimtab.engine.json.Fingerprint;
 import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.engine.json.Visibility;
@@ -45,6 +51,19 @@ public final class SecretLeaves {
                     found);
         }
         return found;
+    }
+
+    /** Whether a node's JSON has a leaf that is secret by its value. JSON that does not fit the model has one if it may. */
+    public static boolean areHeldIn(LoadedModel model, Instance at, @Nullable String json) {
+        if (json == null || !HeldSecrets.mayBeIn(at.schema(), json)) {
+            return false;
+        }
+        try {
+            Decoded decoded = JsonReader.read(model, at, json.getBytes(StandardCharsets.UTF_8), false, Content.ALL);
+            return decoded.node() == null || !decoded.violations().isEmpty() || HeldSecrets.in(at, decoded.node());
+        } catch (FailureException _) {
+            return true;
+        }
     }
 
     /** The outermost entries in {@code node} whose keys are secrets that a reader may not see. */

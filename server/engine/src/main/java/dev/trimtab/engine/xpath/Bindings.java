@@ -12,6 +12,9 @@ public interface Bindings {
     /** What {@code position()} and {@code last()} give for a context node. */
     Position position(XNode context);
 
+    /** Is told each text that an expression reads, and that is secret by its value. */
+    default void readSecret(String text) {}
+
     /** A place in a loop, counted from 1. */
     record Position(int index, int size) {}
 }

@@ -216,6 +216,9 @@ public final class XNode {
     public String text() {
         LeafType type = schema.type();
         if (type != null) {
+            if (value instanceof String own) {
+                tree.noteRead(this, own);
+            }
             return value == null ? "" : type.canonical(value);
         }
         var text = new StringBuilder();

@@ -2,6 +2,8 @@ package dev.trimtab.engine.xpath;
 
 import static java.util.Objects.requireNonNull;
 
+import org.opendaylight.yangtools.yang.data.api.schema.DataContainerNode;
+import dev.trimtab.engine.schema.HeldSecrets;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -70,12 +72,25 @@ public final class XTree {
         evaluating = false;
     }
 
-    void bind(Bindings values) {
+    public void bind(Bindings values) {
         variables = values;
     }
 
     Bindings variables() {
         return requireNonNull(variables);
+    }
+
+    /** Tells a template's variables of a leaf that is secret by its value. */
+    void noteRead(XNode leaf, String text) {
+        XNode parent = leaf.parent();
+        NormalizedNode stored = leaf.stored();
+        if (variables != null
+                && stored != null
+                && parent != null
+                && parent.stored() instanceof DataContainerNode entry
+                && HeldSecrets.in(leaf.schema().node(), entry, stored)) {
+            variables.readSecret(text);
+        }
     }
 
     int stepsLeft() {

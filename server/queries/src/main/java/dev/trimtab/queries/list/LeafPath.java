@@ -1,5 +1,6 @@
 package dev.trimtab.queries.list;
 
+import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.schema.ChoiceStep;
 import dev.trimtab.engine.schema.Existence;
@@ -25,8 +26,9 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
  * values.
  *
  * @param steps from a child of the entry to the leaf, at least one
+ * @param testsSecrets whether it gives secret values too, which are then only compared
  */
-record LeafPath(List<SchemaNode> steps) {
+record LeafPath(List<SchemaNode> steps, boolean testsSecrets) {
 
     /**
      * Reads names with slashes between them.
@@ -34,6 +36,11 @@ record LeafPath(List<SchemaNode> steps) {
      * @throws dev.trimtab.engine.failure.FailureException with {@code Malformed} if the entries have no such leaf
      */
     static LeafPath of(Instance list, String text) {
+        return of(list, text, false);
+    }
+
+    /** The same for a stored rule, which may test a leaf that has been marked since. */
+    static LeafPath of(Instance list, String text, boolean testsSecrets) {
         List<SchemaNode> steps = new ArrayList<>();
         SchemaNode node = list.schema();
         for (String name : text.split("/", -1)) {
@@ -47,10 +54,10 @@ record LeafPath(List<SchemaNode> steps) {
         if (node.kind() != Kind.LEAF && node.kind() != Kind.LEAF_LIST) {
             throw malformed(list, "'" + text + "' is no leaf");
         }
-        if (node.isSecret()) {
+        if (testsSecrets ? node.isSecretInYang() : node.isSecret()) {
             throw malformed(list, "'" + text + "' is secret: nothing is filtered or sorted by it");
         }
-        return new LeafPath(List.copyOf(steps));
+        return new LeafPath(List.copyOf(steps), testsSecrets);
     }
 
     static RuntimeException malformed(Instance list, String message) {
@@ -120,6 +127,14 @@ record LeafPath(List<SchemaNode> steps) {
             this.test = test;
         }
 
+        /** A filter, an order or a column would tell a secret that the leaf holds. */
+        private boolean isHidden(SchemaNode leaf, @Nullable DataContainerNode parent, NormalizedNode node, @Nullable Path path) {
+            return !testsSecrets
+                    && !sight.visibility().equals(Visibility.ALL)
+                    && HeldSecrets.in(leaf, parent, node)
+                    && (path == null || !sight.visibility().reveals(path));
+        }
+
         /**
          * Searches below a node.
          *
@@ -145,10 +160,9 @@ record LeafPath(List<SchemaNode> steps) {
                 return isByDefault(parent, step, id) && byDefault(step, index, child, id);
             }
             return switch (step.kind()) {
-                // A filter, an order or a column would tell a secret that the leaf holds.
-                case LEAF -> !HeldSecrets.in(step, parent, node) && test.test(node.body());
+                case LEAF -> !isHidden(step, parent, node, child) && test.test(node.body());
                 case LEAF_LIST ->
-                    !HeldSecrets.in(step, parent, node)
+                    !isHidden(step, parent, node, child)
                             && Places.values(node).stream().anyMatch(test);
                 case LIST -> entries(step, node, index, child, id);
                 default -> below((DataContainerNode) node, index + 1, child, inside(id, step));

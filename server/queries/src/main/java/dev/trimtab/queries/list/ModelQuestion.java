@@ -49,14 +49,15 @@ final class ModelQuestion {
     private record Entries(VisibleList sight, List<DataContainerNode> nodes) {}
 
     /** @throws dev.trimtab.engine.failure.FailureException if the question does not fit the model */
-    ModelQuestion(LoadedModel model, Path path, String filterText, List<String> fields, boolean addsReported) {
-        this.addsReported = addsReported;
+    ModelQuestion(LoadedModel model, Path path, String filterText, List<String> fields, RowQuestion.Use use) {
+        boolean isOfRule = use == RowQuestion.Use.OF_RULE;
+        this.addsReported = use == RowQuestion.Use.WITH_REPORTED;
         list = list(model, path);
         filter = filterText.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
-                        new FilterParser(list, filterText, name -> tested.computeIfAbsent(name, this::leaf)).filter());
-        (fields.isEmpty() ? tested.keySet() : fields).forEach(this::addColumn);
+                        new FilterParser(list, filterText, name -> tested.computeIfAbsent(name, _ -> leaf(name, isOfRule))).filter());
+        (fields.isEmpty() ? tested.keySet() : fields).forEach(field -> addColumn(field, isOfRule));
         comparedState = filter.stream()
                 .flatMap(ModelQuestion::compared)
                 .filter(LeafPath::isState)
@@ -104,10 +105,13 @@ final class ModelQuestion {
         return field.endsWith("?") ? field.substring(0, field.length() - 1) : field;
     }
 
-    private void addColumn(String field) {
+    /** A rule has no column for a leaf that has been marked. */
+    private void addColumn(String field, boolean isOfRule) {
         String name = nameOf(field);
         try {
-            columns.put(name, leaf(name));
+            if (!isOfRule || !leaf(name, true).leaf().isSecret()) {
+columns.put(name, leaf(name, false));
+}
         } catch (FailureException e) {
             if (name.equals(field)) {
                 throw e;
@@ -115,8 +119,8 @@ final class ModelQuestion {
         }
     }
 
-    private LeafPath leaf(String name) {
-        return LeafPath.of(list, below.isEmpty() ? name : String.join("/", below) + "/" + name);
+    private LeafPath leaf(String name, boolean testsSecrets) {
+        return LeafPath.of(list, below.isEmpty() ? name : String.join("/", below) + "/" + name, testsSecrets);
     }
 
     /** The leaves whose values the filter compares. One that is only tested for presence may be absent everywhere. */

@@ -35,7 +35,7 @@ public final class RowQuestion {
     private final Path path;
     private final String filter;
     private final List<String> fields;
-    private final boolean addsReported;
+    private final Use use;
     private final Map<LoadedModel, ModelQuestion> byModel = new HashMap<>();
     private final Map<LoadedModel, String> misfits = new HashMap<>();
 
@@ -82,16 +82,27 @@ public final class RowQuestion {
      * @throws FailureException with {@code Malformed}
      */
     public RowQuestion(String path, String filter, String fields) {
-        this(path, filter, fields, false);
+        this(path, filter, fields, Use.PLAIN);
     }
 
     /** Asks for all entries of a list, also those that are reported and not configured. */
     public static RowQuestion withReported(String path, String fields) {
-        return new RowQuestion(path, "", fields, true);
+        return new RowQuestion(path, "", fields, Use.WITH_REPORTED);
     }
 
-    private RowQuestion(String path, String filter, String fields, boolean addsReported) {
-        this.addsReported = addsReported;
+    /** The question of a stored rule. Its filter goes on testing a leaf that has become secret, and no row shows the value. */
+    public static RowQuestion ofRule(String path, String filter, String fields) {
+        return new RowQuestion(path, filter, fields, Use.OF_RULE);
+    }
+
+    enum Use {
+        PLAIN,
+        WITH_REPORTED,
+        OF_RULE
+    }
+
+    private RowQuestion(String path, String filter, String fields, Use use) {
+        this.use = use;
         this.path = parse(path);
         this.filter = filter;
         this.fields =
@@ -120,7 +131,7 @@ public final class RowQuestion {
     public Optional<String> misfit(LoadedModel model) {
         if (!byModel.containsKey(model) && !misfits.containsKey(model)) {
             try {
-                byModel.put(model, new ModelQuestion(model, path, filter, fields, addsReported));
+                byModel.put(model, new ModelQuestion(model, path, filter, fields, use));
             } catch (FailureException e) {
                 misfits.put(
                         model, "in the model " + model.id() + ", " + e.failure().message());

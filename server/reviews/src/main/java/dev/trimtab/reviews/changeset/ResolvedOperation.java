@@ -235,7 +235,7 @@ record ResolvedOperation(
             return with(SecretKeys.masked(model.root(), at.path()), new Value.Json(Mask.JSON.getBytes(UTF_8), true));
         }
         if (!(operation.value() instanceof Value.Json(byte[] json, boolean strict))
-                || !(at.schema().hasSecrets() || HeldSecrets.inJson(model, at, new String(json, UTF_8)))) {
+                || !(at.schema().hasSecrets() || SecretLeaves.areHeldIn(model, at, new String(json, UTF_8)))) {
             return operation;
         }
         var options = new JsonWriter.Options(strict, false, Content.CONFIG, 0);

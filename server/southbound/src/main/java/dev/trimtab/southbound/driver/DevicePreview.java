@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.driver;
 
+import dev.trimtab.engine.tree.SecretLeaves;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.google.common.collect.Maps;
@@ -540,7 +541,7 @@ public final class DevicePreview {
                         .filter(at -> at.schema().hasSecrets()
                                 || at.schema().isInSecretList()
                                 || hashed.contains(at)
-                                || HeldSecrets.inJson(present.model(), at, json))
+                                || SecretLeaves.areHeldIn(present.model(), at, json))
                         .isPresent()
                 ? Mask.JSON
                 : json;

@@ -49,7 +49,7 @@ record TargetFaults(Targets targets, AlarmList list, Sources sources, Set<String
 
     /** The rule's own check runs in the background, and may not have seen the last change yet. */
     private List<Fault> violations(ComplianceRule rule, Set<TargetId> some) {
-        var question = new RowQuestion(rule.path(), rule.filter(), "");
+        var question = RowQuestion.ofRule(rule.path(), rule.filter(), "");
         return some.stream()
                 .filter(target -> rule.selection().targets().contains(target.value()))
                 .flatMap(target -> targets.findLoaded(target).stream())

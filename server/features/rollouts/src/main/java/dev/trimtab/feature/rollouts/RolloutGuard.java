@@ -1,5 +1,6 @@
 package dev.trimtab.feature.rollouts;
 
+import dev.trimtab.engine.tree.SecretLeaves;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
@@ -38,7 +39,7 @@ record RolloutGuard(ReadService reads) implements Library.Guard {
                     .model();
             var at = PathResolver.resolve(
                     model, Configurations.path(place.path("path").asText()));
-            return hasSecret(at.schema(), value) || HeldSecrets.inJson(model, at, value.toString());
+            return hasSecret(at.schema(), value) || SecretLeaves.areHeldIn(model, at, value.toString());
         } catch (FailureException _) {
             return false; // the plan names a wrong place
         }

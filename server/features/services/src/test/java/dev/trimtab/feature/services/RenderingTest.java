@@ -179,6 +179,19 @@ class RenderingTest {
     }
 
     @Test
+    void aValueWithTheFormOfASecretFlowsOnlyWhereItStaysOne() {
+        String instance = "{'vlan':10,'step':[{'name':'a','action':'ftp://ann:s3cret@files'}]}";
+        rules("{name: r, target: core, path: /uplink/fixed, value: '{substring(step[name = $instance/name]/action, 11)}'}");
+        assertThat(lab.refusal(net("a", instance)))
+                .contains("reads a secret, which every reader would see in /uplink/fixed")
+                .doesNotContain("s3cret");
+
+        rules("{name: r, target: core, path: /uplink/fixed, value: '{step[name = $instance/name]/action}'}");
+        lab.commit(net("a", instance));
+        assertThat(lab.get("core", "/uplink/fixed")).contains("s3cret");
+    }
+
+    @Test
     void casesOfAChoiceConflict() {
         rules(
                 "{name: d, when: vlan = 10, target: core, path: /uplink/dhcp, value: [null]}",

@@ -125,11 +125,11 @@ public final class ComplianceAlarms implements AlarmSource {
 
     private List<Outcome> checkTargets(List<ComplianceRule> now) {
         Map<String, RowQuestion> questions = new HashMap<>();
-        now.forEach(rule -> questions.put(rule.digest(), new RowQuestion(rule.path(), rule.filter(), "")));
+        now.forEach(rule -> questions.put(rule.digest(), RowQuestion.ofRule(rule.path(), rule.filter(), "")));
         Map<String, RowQuestion> ofDevices = new HashMap<>();
         now.stream()
                 .filter(ComplianceRule::devices)
-                .forEach(rule -> ofDevices.put(rule.digest(), new RowQuestion(rule.path(), rule.filter(), "")));
+                .forEach(rule -> ofDevices.put(rule.digest(), RowQuestion.ofRule(rule.path(), rule.filter(), "")));
         Set<String> ofArchive = now.stream()
                 .filter(ComplianceRule::archive)
                 .map(ComplianceRule::digest)

@@ -74,13 +74,22 @@ public record ComplianceRule(
     }
 
     RowQuestion question() {
-        return new RowQuestion(path, filter, fields);
+        return RowQuestion.ofRule(path, filter, fields);
+    }
+
+    /** Whether it fits a model only as a stored rule, because a leaf of it has been marked. */
+    public boolean usesSecretOf(LoadedModel model) {
+        try {
+            return new RowQuestion(path, filter, fields).misfit(model).isPresent() && question().misfit(model).isEmpty();
+        } catch (FailureException _) {
+            return false; // its own alarm says what is wrong with it
+        }
     }
 
     /** Why it fits none of these models; empty if it fits one, or there is none. */
     public Optional<String> problem(Stream<LoadedModel> models) {
         try {
-            RowQuestion question = question();
+            var question = new RowQuestion(path, filter, fields);
             models.forEach(question::misfit);
             return question.misfitOfAll();
         } catch (FailureException e) {

@@ -2,6 +2,7 @@ package dev.trimtab.feature.services.render;
 
 import static java.util.Objects.requireNonNull;
 
+import java.util.ArrayList;
 import com.google.common.base.Ascii;
 import com.google.common.base.Joiner;
 import com.google.common.base.Suppliers;
@@ -53,6 +54,7 @@ final class InstanceScope implements Bindings {
     private final Map<String, TargetId> selected = new HashMap<>();
     private final Map<TargetId, XNode> read = new HashMap<>();
     private final Set<String> unmatched = new HashSet<>();
+    private final List<String> secrets = new ArrayList<>();
     private Variant variant = Variant.ONLY;
     private boolean counts = true;
     private boolean hasCounted;
@@ -154,6 +156,21 @@ final class InstanceScope implements Bindings {
         return passes.getLast().position();
     }
 
+    @Override
+    public void readSecret(String text) {
+        secrets.add(text);
+    }
+
+    /** How often expressions have read a leaf that is secret by its value. */
+    int secretsRead() {
+        return secrets.size();
+    }
+
+    /** Whether a text has such a secret that was read earlier, as for a variable. */
+    boolean repeatsSecret(String text) {
+        return !secrets.isEmpty() && secrets.stream().anyMatch(text::contains);
+    }
+
     /** Makes {@code position()} and {@code last()} give 1, as they did up to release 0.4.0. */
     void stopCounting() {
         counts = false;
@@ -213,6 +230,7 @@ final class InstanceScope implements Bindings {
         });
         return read.computeIfAbsent(target, _ -> {
             XNode root = inputs.root(target);
+            root.tree().bind(this);
             root.tree().beginEvaluation();
             return root;
         });

@@ -2,6 +2,8 @@ package dev.trimtab.feature.services.render;
 
 import static java.util.Objects.requireNonNull;
 
+import org.jspecify.annotations.Nullable;
+import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.claims.Claim;
 import dev.trimtab.claims.NodeKey;
 import dev.trimtab.engine.schema.PathResolver;
@@ -43,10 +45,14 @@ record ShapeFiller(
         }
         for (Shape shape : shapes) {
             switch (shape) {
-                case Shape.Leaf(SchemaNode leaf, String name, Text text) ->
-                    text.find(context, scope)
-                            .ifPresent(value ->
-                                    out.accept(new Claim(new NodeKey(parent, name), canonical(leaf, text, value), by)));
+                case Shape.Leaf(SchemaNode leaf, String name, Text text) -> {
+                    var node = new NodeKey(parent, name);
+                    int secrets = scope.secretsRead();
+                    text.find(context, scope).ifPresent(value -> {
+                        requireAsSecret(node, leaf, text, value, secrets);
+                        out.accept(new Claim(node, canonical(leaf, text, value), by));
+                    });
+                }
                 case Shape.LeafList leafList -> fillValues(parent, leafList);
                 case Shape.Inner inner -> fillInner(parent, inner);
             }
@@ -57,7 +63,9 @@ record ShapeFiller(
         Set<String> seen = new HashSet<>();
         for (int i = 0; i < shape.values().size(); i++) {
             Text text = shape.values().get(i);
+            int secrets = scope.secretsRead();
             for (String given : text.all(context, scope)) {
+                requireAsSecret(null, shape.schema(), text, given, secrets);
                 String value = canonical(shape.schema(), text, given);
                 if (seen.add(value)) {
                     claim(
@@ -92,7 +100,10 @@ record ShapeFiller(
         Map<String, String> keys = new HashMap<>();
         for (Text text : texts) {
             SchemaNode key = schema.keyNodes().get(keys.size());
-            String value = canonical(key, text, text.require(context, scope));
+            int secrets = scope.secretsRead();
+            String given = text.require(context, scope);
+            requireAsSecret(null, key, text, given, secrets);
+            String value = canonical(key, text, given);
             if (value.equals(PathElement.ANY)) {
                 throw text.fault("is '*', which cannot be a key");
             }
@@ -113,6 +124,21 @@ record ShapeFiller(
         }
         out.accept(new Claim(
                 node, sortKey, series == Shape.FIXED ? "" : SortKeys.rank(series, scope.positions(), position), by));
+    }
+
+    /**
+     * Refuses a public value that was made of a secret which only its value makes one. The compiler knows the other secrets.
+     *
+     * @param node null if the entry around the leaf does not matter
+     * @param secretsBefore how many secrets had been read before the value was made
+     */
+    private void requireAsSecret(@Nullable NodeKey node, SchemaNode leaf, Text text, String value, int secretsBefore) {
+        if ((scope.secretsRead() > secretsBefore || (!text.expressions().isEmpty() && scope.repeatsSecret(value)))
+                && !leaf.isSecret()
+                && !leaf.isMarked()
+                && !HeldSecrets.is(leaf, node == null ? leaf.path() : node.path(), value)) {
+            throw text.fault("reads a secret, which every reader would see in " + leaf.path());
+        }
     }
 
     private String canonical(SchemaNode leaf, Text text, String value) {

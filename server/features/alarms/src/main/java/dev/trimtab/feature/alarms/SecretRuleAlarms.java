@@ -1,5 +1,8 @@
-package dev.trimtab.feature.alarms.source;
+package dev.trimtab.feature.alarms;
 
+import java.util.stream.Stream;
+import dev.trimtab.feature.alarms.compliance.ComplianceRule;
+import java.util.function.Supplier;
 import dev.trimtab.core.admission.AdmissionChain;
 import dev.trimtab.core.admission.RulePaths;
 import dev.trimtab.core.feed.TargetView;
@@ -18,18 +21,20 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Alarm rules, dials and loops whose leaf has been marked as secret since they were stored. They go on, and tell something about it. */
-public final class SecretRuleAlarms implements AlarmSource {
+/** Rules, dials and loops whose leaf has been marked as secret since they were stored. They go on, and tell something about it. */
+final class SecretRuleAlarms implements AlarmSource {
     private static final AlarmType ON_SECRET = new AlarmType(
             "rule-on-secret",
             "Remove the setting. If the leaf is no secret, run 'trimtab models secrets MODEL --public PATH'.");
 
     private final Targets targets;
     private final AdmissionChain admission;
+    private final Supplier<List<ComplianceRule>> compliance;
     private @Nullable Revision checked;
     private List<Finding> found = List.of();
 
-    public SecretRuleAlarms(Targets targets, AdmissionChain admission) {
+    SecretRuleAlarms(Targets targets, AdmissionChain admission, Supplier<List<ComplianceRule>> compliance) {
+        this.compliance = compliance;
         this.targets = targets;
         this.admission = admission;
     }
@@ -52,13 +57,27 @@ public final class SecretRuleAlarms implements AlarmSource {
         }
         TargetSnapshot system = targets.require(TargetId.SYSTEM).snapshot();
         if (!system.revision().equals(checked)) {
-            found = admission.rules(system.root()).stream()
+            found = Stream.concat(admission.rules(system.root()).stream()
                     .filter(RulePaths::readsValues)
-                    .flatMap(rule -> finding(rule).stream())
+                    .flatMap(rule -> finding(rule).stream()), compliance.get().stream().flatMap(rule -> finding(rule).stream()))
                     .toList();
             checked = system.revision();
         }
         found.forEach(findings::raise);
+    }
+
+    private Optional<Finding> finding(ComplianceRule rule) {
+        return targets.all().stream()
+                .filter(view -> view.model().root().hasMarks()
+                        && rule.selection().targets().contains(view.snapshot().target().value()))
+                .map(TargetView::model)
+                .distinct()
+                .filter(rule::usesSecretOf)
+                .findAny()
+                .map(_ -> new Finding(
+                        ON_SECRET.at(Resource.of(TargetId.SYSTEM, rule.entry())),
+                        Severity.WARNING,
+                        "A secret is used by the compliance rule " + rule.name()));
     }
 
     private Optional<Finding> finding(RulePaths rule) {
