@@ -25,8 +25,9 @@ public final class SecretDocuments {
     private static final Pattern HOLDS_REFERENCES =
             Pattern.compile("\\bexisting\\b|\\bsecret keys$|\\bkey mapping$|\\bref$|\\bvalue from$");
 
-    private static final Pattern REFERS = Pattern.compile("\\bsecret key (?!base$)\\w|\\b(?:password|token|user|username) key$"
-            + "|^checksum |\\bproxy pass$|\\b(?:num|max|min) tokens$");
+    private static final Pattern REFERS =
+            Pattern.compile("\\bsecret key (?!base$)\\w|\\b(?:password|token|user|username) key$"
+                    + "|^checksum |\\bproxy pass$|\\b(?:num|max|min) tokens$");
 
     /** Most charts take the name of a Secret here, and some take the secret. */
     private static final Pattern MAY_REFER = Pattern.compile(
@@ -37,8 +38,9 @@ public final class SecretDocuments {
     private static final Pattern AUTHORIZATION = Pattern.compile("(?i)(?:bearer|basic|token) \\S+");
 
     /** Nothing, a switch, a file, a variable, or a place in a vault. */
-    private static final Pattern NO_VALUE = Pattern.compile("(?s)\\s*|true|false|(?:/[a-z0-9_.-]++){2,20}|(?:/[\\w-]++){0,20}/[\\w-]++\\.\\w++"
-            + "|\\$[A-Z_][A-Z0-9_]*|(?:vault:|ref\\+\\w+://).*|.*(?:" + SecretForms.PLACEHOLDER + ").*");
+    private static final Pattern NO_VALUE =
+            Pattern.compile("(?s)\\s*|true|false|(?:/[a-z0-9_.-]++){2,20}|(?:/[\\w-]++){0,20}/[\\w-]++\\.\\w++"
+                    + "|\\$[A-Z_][A-Z0-9_]*|(?:vault:|ref\\+\\w+://).*|.*(?:" + SecretForms.PLACEHOLDER + ").*");
 
     private static final Pattern RANDOM =
             Pattern.compile("\\p{XDigit}{16,}|(?=.*[0-9])(?=.*[a-z])(?=.*[A-Z])[\\w+/=.-]{16,}");
@@ -124,10 +126,15 @@ public final class SecretDocuments {
         if (REFERS.matcher(last).find() || words.stream().anyMatch(HOLDS_REFERENCES.asPredicate())) {
             return Verdict.REFERENCE;
         }
-        if (parent.equals("string data") || (last.endsWith("authorization") && AUTHORIZATION.matcher(text).matches())) {
+        if (parent.equals("string data")
+                || (last.endsWith("authorization")
+                        && AUTHORIZATION.matcher(text).matches())) {
             return Verdict.SECRET;
         }
-        if (DOUBTFUL.matcher(last).find() || MAY_REFER.matcher(last.equals("secret") && parent.equals("tls") ? "tls secret" : last).find()) {
+        if (DOUBTFUL.matcher(last).find()
+                || MAY_REFER
+                        .matcher(last.equals("secret") && parent.equals("tls") ? "tls secret" : last)
+                        .find()) {
             return Verdict.DOUBTFUL;
         }
         Verdict verdict = SecretNames.of(names);

@@ -141,19 +141,43 @@ class RecogniserTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"ldap bindpw = x", "auth erlangCookie = x", "routing_key = e93facc04764012d7bfb002500d5d1a6",
-        "slack_api_url = https://hooks.slack.com/services/T0/B0/x", "headers Authorization = Bearer x", "extraArgs = --password=x",
-        "extraEnv = DB_PASSWORD=x", "dsn = host=db user=a password=x", "dsn = root:x@tcp(db:3306)/app", "configuration = requirepass x",
-        "secret stringData foo = x", "oauth clientSecret = my-secret", "AUTH_SECRET = Zm9vYmFy0123456789abc"})
+    @ValueSource(
+            strings = {
+                "ldap bindpw = x",
+                "auth erlangCookie = x",
+                "routing_key = e93facc04764012d7bfb002500d5d1a6",
+                "slack_api_url = https://hooks.slack.com/services/T0/B0/x",
+                "headers Authorization = Bearer x",
+                "extraArgs = --password=x",
+                "extraEnv = DB_PASSWORD=x",
+                "dsn = host=db user=a password=x",
+                "dsn = root:x@tcp(db:3306)/app",
+                "configuration = requirepass x",
+                "secret stringData foo = x",
+                "oauth clientSecret = my-secret",
+                "AUTH_SECRET = Zm9vYmFy0123456789abc"
+            })
     void valueOfAChartIsSecret(String setting) {
         assertThat(isInDocument(setting)).isTrue();
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"tls key = /support/TLS/amf.key", "nginx.ingress.kubernetes.io/auth-secret = basic-auth",
-        "tls certificatesSecret = my-tls", "tls secret = my-tls", "dhParamSecret = a", "password = $PG_PASSWORD",
-        "password = vault:secret/data/app#pw", "proxy-pass = http://a.svc:80", "checksum/secret = 0123456789abcdef0123",
-        "num_tokens = 256", "args = --password-file=/run/pw", "motd = Password: ask the help desk", "authorization = rbac"})
+    @ValueSource(
+            strings = {
+                "tls key = /support/TLS/amf.key",
+                "nginx.ingress.kubernetes.io/auth-secret = basic-auth",
+                "tls certificatesSecret = my-tls",
+                "tls secret = my-tls",
+                "dhParamSecret = a",
+                "password = $PG_PASSWORD",
+                "password = vault:secret/data/app#pw",
+                "proxy-pass = http://a.svc:80",
+                "checksum/secret = 0123456789abcdef0123",
+                "num_tokens = 256",
+                "args = --password-file=/run/pw",
+                "motd = Password: ask the help desk",
+                "authorization = rbac"
+            })
     void valueOfAChartIsNone(String setting) {
         assertThat(isInDocument(setting)).isFalse();
     }
@@ -162,20 +186,21 @@ class RecogniserTest {
     void documentHasSecretsByNameByFormAndInAnEmbeddedFile() {
         var values = Map.of(
                 "auth",
-                        Map.of(
-                                "existingSecret",
-                                "db",
-                                "secretKeys",
-                                Map.of("userPasswordKey", "pw"),
-                                "tlsSecret",
-                                "web"),
-                "secretKeyPassword", "admin-password",
-"bearerTokenSecret", Map.of("name", "a", "key", "token"),
-                "tls", Map.of("key", "/etc/tls/tls.key"),
-                "nodeSelector", Map.of("key", "edge"),
-                "minio", Map.of("secretKey", "x"),
-                "secrets", Map.of("provider", "vault", "jwt", "Zm9vYmFy0123456789abc"),
-                "ini", "[db]\nhost = db\npassword = x\n");
+                Map.of("existingSecret", "db", "secretKeys", Map.of("userPasswordKey", "pw"), "tlsSecret", "web"),
+                "secretKeyPassword",
+                "admin-password",
+                "bearerTokenSecret",
+                Map.of("name", "a", "key", "token"),
+                "tls",
+                Map.of("key", "/etc/tls/tls.key"),
+                "nodeSelector",
+                Map.of("key", "edge"),
+                "minio",
+                Map.of("secretKey", "x"),
+                "secrets",
+                Map.of("provider", "vault", "jwt", "Zm9vYmFy0123456789abc"),
+                "ini",
+                "[db]\nhost = db\npassword = x\n");
 
         assertThat(SecretDocuments.in(List.of(), values))
                 .filteredOn(SecretDocuments.Found::isSure)

@@ -1,12 +1,9 @@
 package dev.trimtab.api.gnmi;
 
-import java.util.Set;
-import com.google.common.base.Ascii;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import dev.trimtab.changes.Choices;
 import dev.trimtab.codec.SetExtension;
@@ -35,6 +32,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What a call says about revisions and about the way of its change, in an extension or, for clients that cannot build one, in its metadata. */

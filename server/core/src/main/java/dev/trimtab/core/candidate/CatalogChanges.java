@@ -1,6 +1,5 @@
 package dev.trimtab.core.candidate;
 
-import dev.trimtab.engine.migration.OpenedSecrets;
 import dev.trimtab.core.command.Migrated;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.port.plugin.Plugins;
@@ -11,6 +10,7 @@ import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.migration.MigrationResult;
+import dev.trimtab.engine.migration.OpenedSecrets;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.tree.CanonicalTree;
 import dev.trimtab.engine.tree.Edit;
@@ -180,7 +180,12 @@ final class CatalogChanges {
                     if (!opened.isEmpty()) {
                         throw new Failure.Invalid(settings.target(), opened).asException();
                     }
-                    begin(existing, to, root, (ContainerNode) CanonicalTree.of(to.model(), made).root(), notes);
+                    begin(
+                            existing,
+                            to,
+                            root,
+                            (ContainerNode) CanonicalTree.of(to.model(), made).root(),
+                            notes);
                 }
                 case MigrationResult.Refused(var reasons) ->
                     throw new Failure.Invalid(settings.target(), reasons).asException();

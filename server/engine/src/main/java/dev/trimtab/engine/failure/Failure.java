@@ -177,8 +177,9 @@ public sealed interface Failure {
             return id.isEmpty()
                     ? "the outcome is not known; send the change again with the same idempotency key,"
                             + " or look for it among your own transactions before you try again"
-                    : "the outcome is not known; look for transaction " + id + " before you try again. If the transaction is there,"
- + " it stays also if a backend refuses it later";
+                    : "the outcome is not known; look for transaction " + id
+                            + " before you try again. If the transaction is there,"
+                            + " it stays also if a backend refuses it later";
         }
     }
 

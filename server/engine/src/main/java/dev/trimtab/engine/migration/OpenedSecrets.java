@@ -38,7 +38,8 @@ public final class OpenedSecrets {
                         "secret",
                         null,
                         "the migration moves a secret here, where every reader would see it; mark this leaf with 'trimtab models secrets "
-                                + to.id().name() + " " + to.id().version() + " --secret " + leaf.instance().schema()
+                                + to.id().name() + " " + to.id().version() + " --secret "
+                                + leaf.instance().schema()
                                 + "', or call the old one public",
                         null))
                 .distinct()

@@ -1,8 +1,8 @@
 package dev.trimtab.engine.tree;
 
-import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.engine.schema.HeldSecrets;
+import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.PathResolver;
@@ -65,6 +65,8 @@ public final class KeysWithSecrets {
     private static boolean isNew(Match leaf, @Nullable NormalizedNode before) {
         return leaf.node().body() instanceof String text
                 && HeldSecrets.inKey(leaf.instance().schema(), text)
-                && (before == null || NormalizedNodes.findNode(before, leaf.instance().id()).isEmpty());
+                && (before == null
+                        || NormalizedNodes.findNode(before, leaf.instance().id())
+                                .isEmpty());
     }
 }

@@ -1,21 +1,21 @@
 package dev.trimtab.engine.tree;
 
-import java.nio.charset.StandardCharsets;
-import dev.trimtab.engine.schema.LoadedModel;
-import dev.trimtab.engine.schema.Content;
 import dev.trimtab.engine.failure.FailureException;
-import dev.trimtab.engine.json.JsonReader;
 import dev.trimtab.engine.json.Decoded;
 import dev.trimtab.engine.json.Fingerprint;
+import dev.trimtab.engine.json.JsonReader;
 import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.engine.json.Visibility;
+import dev.trimtab.engine.schema.Content;
 import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.PathExpansion;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Path;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;

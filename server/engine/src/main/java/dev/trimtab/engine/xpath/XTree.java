@@ -2,7 +2,6 @@ package dev.trimtab.engine.xpath;
 
 import static java.util.Objects.requireNonNull;
 
-import org.opendaylight.yangtools.yang.data.api.schema.DataContainerNode;
 import dev.trimtab.engine.schema.HeldSecrets;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -11,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.opendaylight.yangtools.yang.data.api.schema.DataContainerNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /**

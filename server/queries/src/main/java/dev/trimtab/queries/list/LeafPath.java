@@ -1,7 +1,7 @@
 package dev.trimtab.queries.list;
 
-import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.ChoiceStep;
 import dev.trimtab.engine.schema.Existence;
 import dev.trimtab.engine.schema.HeldSecrets;
@@ -128,7 +128,8 @@ record LeafPath(List<SchemaNode> steps, boolean testsSecrets) {
         }
 
         /** A filter, an order or a column would tell a secret that the leaf holds. */
-        private boolean isHidden(SchemaNode leaf, @Nullable DataContainerNode parent, NormalizedNode node, @Nullable Path path) {
+        private boolean isHidden(
+                SchemaNode leaf, @Nullable DataContainerNode parent, NormalizedNode node, @Nullable Path path) {
             return !testsSecrets
                     && !sight.visibility().equals(Visibility.ALL)
                     && HeldSecrets.in(leaf, parent, node)

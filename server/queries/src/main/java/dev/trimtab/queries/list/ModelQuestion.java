@@ -55,8 +55,9 @@ final class ModelQuestion {
         list = list(model, path);
         filter = filterText.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        new FilterParser(list, filterText, name -> tested.computeIfAbsent(name, _ -> leaf(name, isOfRule))).filter());
+                : Optional.of(new FilterParser(
+                                list, filterText, name -> tested.computeIfAbsent(name, _ -> leaf(name, isOfRule)))
+                        .filter());
         (fields.isEmpty() ? tested.keySet() : fields).forEach(field -> addColumn(field, isOfRule));
         comparedState = filter.stream()
                 .flatMap(ModelQuestion::compared)
@@ -110,8 +111,8 @@ final class ModelQuestion {
         String name = nameOf(field);
         try {
             if (!isOfRule || !leaf(name, true).leaf().isSecret()) {
-columns.put(name, leaf(name, false));
-}
+                columns.put(name, leaf(name, false));
+            }
         } catch (FailureException e) {
             if (name.equals(field)) {
                 throw e;

@@ -25,7 +25,9 @@ record VisibleList(Instance list, Visibility visibility, Existence existence) {
     static VisibleList of(VisibleTarget target, Instance list, boolean defaults) {
         return new VisibleList(
                 list,
-                target.visibility().seesAllOf(list.path()) ? (target.visibility().reveals(list.path()) ? Visibility.ALL : Visibility.MASKED) : target.visibility(),
+                target.visibility().seesAllOf(list.path())
+                        ? (target.visibility().reveals(list.path()) ? Visibility.ALL : Visibility.MASKED)
+                        : target.visibility(),
                 defaults ? target.view().snapshot().existence() : Existence.STORED);
     }
 

@@ -13,7 +13,6 @@ import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.CanonicalPaths;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.engine.schema.Existence;
-import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.PathResolver;

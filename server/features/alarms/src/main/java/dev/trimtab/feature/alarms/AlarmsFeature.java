@@ -1,6 +1,5 @@
 package dev.trimtab.feature.alarms;
 
-import dev.trimtab.feature.alarms.source.SecretKeyAlarms;
 import com.google.common.base.Suppliers;
 import dev.trimtab.access.credentials.ServerCredentials;
 import dev.trimtab.access.policy.AlarmRights;
@@ -46,6 +45,7 @@ import dev.trimtab.feature.alarms.source.BackendAlarms;
 import dev.trimtab.feature.alarms.source.EffectAlarms;
 import dev.trimtab.feature.alarms.source.NodeAlarms;
 import dev.trimtab.feature.alarms.source.RuleAlarms;
+import dev.trimtab.feature.alarms.source.SecretKeyAlarms;
 import dev.trimtab.feature.alarms.source.ServerAlarms;
 import dev.trimtab.feature.alarms.source.SubscriptionAlarms;
 import dev.trimtab.instruments.metrics.Samples;
@@ -139,8 +139,11 @@ public final class AlarmsFeature implements Feature {
                 new RuleAlarms(targets, () -> configured().rules()),
                 new SubscriptionAlarms(targets, backends::hasTooMuchState, this::stateOfRules),
                 compliance,
-                new SecretRuleAlarms(targets, kernel.transactions().admission(), () -> configured().compliance()),
- new SecretKeyAlarms(targets),
+                new SecretRuleAlarms(
+                        targets,
+                        kernel.transactions().admission(),
+                        () -> configured().compliance()),
+                new SecretKeyAlarms(targets),
                 new SettingsAlarms(targets, kernel.models(), this::configured, compliance),
                 new PoolAlarms(targets, network),
                 new DeviceAlarms(targets, network),

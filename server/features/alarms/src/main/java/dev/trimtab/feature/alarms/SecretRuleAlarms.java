@@ -1,8 +1,5 @@
 package dev.trimtab.feature.alarms;
 
-import java.util.stream.Stream;
-import dev.trimtab.feature.alarms.compliance.ComplianceRule;
-import java.util.function.Supplier;
 import dev.trimtab.core.admission.AdmissionChain;
 import dev.trimtab.core.admission.RulePaths;
 import dev.trimtab.core.feed.TargetView;
@@ -15,10 +12,13 @@ import dev.trimtab.core.port.alarm.Resource;
 import dev.trimtab.core.port.alarm.Severity;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.feature.alarms.compliance.ComplianceRule;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Rules, dials and loops whose leaf has been marked as secret since they were stored. They go on, and tell something about it. */
@@ -57,9 +57,11 @@ final class SecretRuleAlarms implements AlarmSource {
         }
         TargetSnapshot system = targets.require(TargetId.SYSTEM).snapshot();
         if (!system.revision().equals(checked)) {
-            found = Stream.concat(admission.rules(system.root()).stream()
-                    .filter(RulePaths::readsValues)
-                    .flatMap(rule -> finding(rule).stream()), compliance.get().stream().flatMap(rule -> finding(rule).stream()))
+            found = Stream.concat(
+                            admission.rules(system.root()).stream()
+                                    .filter(RulePaths::readsValues)
+                                    .flatMap(rule -> finding(rule).stream()),
+                            compliance.get().stream().flatMap(rule -> finding(rule).stream()))
                     .toList();
             checked = system.revision();
         }
@@ -69,7 +71,9 @@ final class SecretRuleAlarms implements AlarmSource {
     private Optional<Finding> finding(ComplianceRule rule) {
         return targets.all().stream()
                 .filter(view -> view.model().root().hasMarks()
-                        && rule.selection().targets().contains(view.snapshot().target().value()))
+                        && rule.selection()
+                                .targets()
+                                .contains(view.snapshot().target().value()))
                 .map(TargetView::model)
                 .distinct()
                 .filter(rule::usesSecretOf)

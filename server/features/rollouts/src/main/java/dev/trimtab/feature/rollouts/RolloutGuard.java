@@ -1,15 +1,14 @@
 package dev.trimtab.feature.rollouts;
 
-import dev.trimtab.engine.tree.SecretLeaves;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.engine.failure.FailureException;
-import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.engine.tree.SecretLeaves;
 import dev.trimtab.workflow.runtime.Configurations;
 import dev.trimtab.workflow.runtime.Instance;
 import dev.trimtab.workflow.runtime.Library;

@@ -181,7 +181,8 @@ class RenderingTest {
     @Test
     void aValueWithTheFormOfASecretFlowsOnlyWhereItStaysOne() {
         String instance = "{'vlan':10,'step':[{'name':'a','action':'ftp://ann:s3cret@files'}]}";
-        rules("{name: r, target: core, path: /uplink/fixed, value: '{substring(step[name = $instance/name]/action, 11)}'}");
+        rules(
+                "{name: r, target: core, path: /uplink/fixed, value: '{substring(step[name = $instance/name]/action, 11)}'}");
         assertThat(lab.refusal(net("a", instance)))
                 .contains("reads a secret, which every reader would see in /uplink/fixed")
                 .doesNotContain("s3cret");

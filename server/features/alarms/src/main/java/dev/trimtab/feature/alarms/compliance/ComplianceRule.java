@@ -80,7 +80,8 @@ public record ComplianceRule(
     /** Whether it fits a model only as a stored rule, because a leaf of it has been marked. */
     public boolean usesSecretOf(LoadedModel model) {
         try {
-            return new RowQuestion(path, filter, fields).misfit(model).isPresent() && question().misfit(model).isEmpty();
+            return new RowQuestion(path, filter, fields).misfit(model).isPresent()
+                    && question().misfit(model).isEmpty();
         } catch (FailureException _) {
             return false; // its own alarm says what is wrong with it
         }

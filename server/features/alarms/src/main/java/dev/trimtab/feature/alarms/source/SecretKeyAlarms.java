@@ -1,12 +1,12 @@
 package dev.trimtab.feature.alarms.source;
 
+import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.port.alarm.AlarmSource;
 import dev.trimtab.core.port.alarm.AlarmType;
 import dev.trimtab.core.port.alarm.Finding;
 import dev.trimtab.core.port.alarm.Findings;
 import dev.trimtab.core.port.alarm.Resource;
 import dev.trimtab.core.port.alarm.Severity;
-import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.tree.KeysWithSecrets;
 import dev.trimtab.model.Revision;
@@ -61,7 +61,8 @@ public final class SecretKeyAlarms implements AlarmSource {
 
     /** The revision of {@code system} stands for the marks. */
     private void check(TargetSnapshot target) {
-        List<Revision> revisions = List.of(target.revision(), targets.require(TargetId.SYSTEM).snapshot().revision());
+        List<Revision> revisions = List.of(
+                target.revision(), targets.require(TargetId.SYSTEM).snapshot().revision());
         withKeys.compute(target.target(), (_, last) -> {
             if (last != null && last.revisions().equals(revisions)) {
                 return last;

@@ -2,7 +2,6 @@ package dev.trimtab.feature.services.render;
 
 import static java.util.Objects.requireNonNull;
 
-import java.util.ArrayList;
 import com.google.common.base.Ascii;
 import com.google.common.base.Joiner;
 import com.google.common.base.Suppliers;
@@ -24,6 +23,7 @@ import dev.trimtab.feature.services.template.Variant;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.TargetId;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;

@@ -2,10 +2,9 @@ package dev.trimtab.feature.services.render;
 
 import static java.util.Objects.requireNonNull;
 
-import org.jspecify.annotations.Nullable;
-import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.claims.Claim;
 import dev.trimtab.claims.NodeKey;
+import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.type.InvalidValueException;
@@ -21,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Fills the placeholders of a rule's shapes.

@@ -163,9 +163,12 @@ public final class Expressions {
         var flow = new Flow(read.node(), leaf, line);
         if (flow.leaks(node -> node.isSecret() || node.isMarked())) {
             throw new DocumentException(
-                    line, read.node().path() + " is a secret, and can only be the value of a leaf that is as secret"
- + (leaf == null || !read.node().isMarked() ? "" : ". Readers see what the service has written to " + leaf.path()
- + "; mark that leaf with 'trimtab models secrets', or call the source public"));
+                    line,
+                    read.node().path() + " is a secret, and can only be the value of a leaf that is as secret"
+                            + (leaf == null || !read.node().isMarked()
+                                    ? ""
+                                    : ". Readers see what the service has written to " + leaf.path()
+                                            + "; mark that leaf with 'trimtab models secrets', or call the source public"));
         }
         declared.flows().add(flow);
     }
