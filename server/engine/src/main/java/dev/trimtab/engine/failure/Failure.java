@@ -73,7 +73,7 @@ public sealed interface Failure {
         @Override
         public String message() {
             if (transaction == 0) {
-                return "the idempotency key has started another rollout, or an instance with another workflow, version or input";
+                return "the idempotency key was used for another request, or for an instance with another workflow, version or input";
             }
             return "the idempotency key '" + key + "' was used for another change, transaction " + transaction
                     + "; nothing was changed. Send this change with a new key";
