@@ -108,7 +108,9 @@ final class JsonScalars {
                 return Mask.KEPT;
             }
             boolean isSecret = schema.isSecret() || SecretForms.areIn(text);
-            problems.add(place, isSecret ? null : text, isSecret || schema.isMarked() ? e.withoutValue() : e);
+            InvalidValueException told = isSecret ? e.withoutHeldValue() : e;
+            problems.add(
+                    place, isSecret ? null : text, schema.isSecret() || schema.isMarked() ? e.withoutValue() : told);
             return null;
         }
     }

@@ -74,7 +74,7 @@ public final class ValueReader {
         } catch (InvalidValueException e) {
             String text = text(value);
             boolean isSecret = schema.isSecret() || (text != null && SecretForms.areIn(text));
-            InvalidValueException told = isSecret ? e.withoutValue() : e;
+            InvalidValueException told = schema.isSecret() ? e.withoutValue() : isSecret ? e.withoutHeldValue() : e;
             var violation = new Violation(at.path(), e.rule(), isSecret ? null : text, told.message(), told.appTag());
             return new Decoded(null, List.of(), List.of(violation));
         }

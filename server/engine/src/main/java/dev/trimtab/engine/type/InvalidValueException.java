@@ -33,12 +33,14 @@ public final class InvalidValueException extends RuntimeException {
         return message.substring(0, halves ? MESSAGE_MAX - 1 : MESSAGE_MAX) + "…";
     }
 
-    /** The same without a word of the value, which is secret. The message of a pattern has none. */
+    /** The same without a word of the value, which is secret. */
     public InvalidValueException withoutValue() {
-        return rule.equals("pattern")
-                ? this
-                : new InvalidValueException(
-                        rule, "the value, which is secret, does not fit the type of its leaf", appTag);
+        return new InvalidValueException(rule, "the value, which is secret, does not fit the type of its leaf", appTag);
+    }
+
+    /** The same for a value that is secret only by its form. The message of a pattern repeats no value, and often says what to do. */
+    public InvalidValueException withoutHeldValue() {
+        return rule.equals("pattern") ? this : withoutValue();
     }
 
     public static InvalidValueException type(String message) {

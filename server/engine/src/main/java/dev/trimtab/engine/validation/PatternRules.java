@@ -25,7 +25,9 @@ final class PatternRules {
                 report.add(
                         leaf,
                         e.rule(),
-                        Report.isShown(leaf) ? e.message() : e.withoutValue().message(),
+                        leaf.schema().node().isSecret() || leaf.schema().node().isMarked()
+                                ? e.withoutValue().message()
+                                : e.message(),
                         e.appTag());
             }
         }));

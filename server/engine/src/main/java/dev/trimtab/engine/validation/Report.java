@@ -88,7 +88,7 @@ final class Report {
         return isShown(leaf) ? leaf.text() : Mask.TEXT;
     }
 
-    static boolean isShown(XNode node) {
+    private static boolean isShown(XNode node) {
         return node.value() != null
                 && !node.schema().node().isSecret()
                 && !node.schema().node().isMarked()

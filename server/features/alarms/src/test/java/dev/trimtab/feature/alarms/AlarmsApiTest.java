@@ -320,7 +320,7 @@ class AlarmsApiTest {
             route/a | {'alertmanager': {'url': 'http://127.0.0.1:1'}} | 127.0.0.1:1 is not allowed
             route/a | {'alertmanager': {'url': 'http://127.0.0.1:1', 'credentials': 'a'}} | only sent over HTTPS
             route/a | {'slack': {'url': 'http://127.0.0.1:1/services/a'}} | 127.0.0.1:1 is not allowed
-            route/a | {'pagerduty': {'routing-key': 'short'}} | does not match the pattern
+            route/a | {'pagerduty': {'routing-key': 'short'}} | does not fit the type
             route/a | {'webhook': {'url': 'http://127.0.0.1:1', 'header': ['X-Key']}} | Name the credentials
             route/a | {'mail': {'server': '127.0.0.1', 'from': 'a@example.org, b', 'to': ['b@example.org']}} | an address alone
             """)
