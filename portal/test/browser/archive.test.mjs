@@ -124,3 +124,11 @@ it('compares a switch with a spare, and replaces it', { timeout: 180_000 }, asyn
   await until('kept-2', text => text.includes('deny-all'));
   assert.deepEqual((await portal.request('GET', '/api/v1/targets/kept-1/diff?other=kept-2&read=true')).edits, []);
 });
+
+it("says on a device's page that its archive is turned off", { timeout: 180_000 }, async () => {
+  await portal.request('PATCH', '/system/v1.0.x/system/system/targets/target/kept-2/connection', { archive: false });
+
+  const page = await portal.signedIn('targets/kept-2');
+  await page.getByText('No new versions are made, since the archive is turned off by connection/archive.').waitFor();
+  await look(portal, page, 'archive off');
+});
