@@ -154,6 +154,7 @@ class VendorFileTest {
         assertThat(imported)
                 .contains("no node /chassis/cereal", "link never has the value 'ODD'")
                 .doesNotContain("secrets for");
+        assertThat(imported).contains("1 leaf is taken for a secret", "'trimtab models show r1 1.0.0' lists");
         assertThat(imported.lines()).hasSizeLessThan(24);
     }
 
