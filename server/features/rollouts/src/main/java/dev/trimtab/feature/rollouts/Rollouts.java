@@ -220,9 +220,9 @@ public final class Rollouts {
         for (Instance open : workflows.unfinished()) {
             if (Progress.isRollout(open)
                     && subjects.orders.find(open.id()).filter(order::overlaps).isPresent()) {
-                throw Planner.refusal(
-                        "the rollout " + open.id()
-                                + " changes the same values, and has not ended: wait for it, or abort it. If all its waves are done, an abort undoes nothing");
+                throw Planner.refusal("the rollout " + open.id()
+                        + " changes the same values, and has not ended: wait for it, or abort it. If all its waves are done, an abort undoes nothing"
+                        + ". If you may not see it, ask an administrator");
             }
         }
     }
