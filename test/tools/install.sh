@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Installs the programs of others that the tests are run against, each at a fixed version, into .tools/ of this checkout.
 #
-#   test/tools/install.sh [--require] [gnmic] [opa] [pygnmi] [aiosmtpd] [buf] [redocly] [openapi-generator] [schemathesis] [yanglint] [chromium] [keycloak] [lemming] [shellcheck] [kubernetes] [kubernetes-node] [config-repo] [netbox] [prometheus] [prom-label-proxy] [ruff] [helm] [umoci] [osmo-auc-gen] [netconfd] [netconf-testtool] [mkdocs] [mongod] [cloud-init] [qemu] [bird] [nft] [ansible-test] [flit] [mcp]
+#   test/tools/install.sh [--require] [gnmic] [opa] [pygnmi] [aiosmtpd] [buf] [redocly] [openapi-generator] [schemathesis] [yanglint] [chromium] [keycloak] [lemming] [shellcheck] [kubernetes] [kubernetes-node] [config-repo] [netbox] [prometheus] [prom-label-proxy] [ruff] [helm] [umoci] [osmo-auc-gen] [netconfd] [netconf-testtool] [mkdocs] [mongod] [cloud-init] [qemu] [bird] [nft] [ansible-test] [flit] [mcp] [sdcore-adapter]
 #                                                                                            (no name: all of them)
 #
 # Every program is then found as .tools/bin/NAME; Python's modules by .tools/bin/python. A program that is there already, at its version,
@@ -37,6 +37,7 @@ MONGODB=8.3.7      # the database of Open5GS
 OPENTOFU=1.11.5    # judges the Config Repo, with Debian's Ansible, Netplan, BIND and dnsmasq
 BUBBLEWRAP=0.11.1
 LABEL_PROXY=0.16.0
+SDCORE_ADAPTER=0.4.9 # the adapter of Aether's ROC
 RUFF=0.17.9        # with it, the type checker:
 MYPY=2.5.0
 FLIT=4.2.0         # builds the Python client
@@ -412,6 +413,9 @@ build_prom-label-proxy() {
 }
 install_prom-label-proxy() { cached prom-label-proxy $LABEL_PROXY build_prom-label-proxy; }
 
+build_sdcore-adapter() { SDCORE_ADAPTER_VERSION=$SDCORE_ADAPTER logged "$here/build-sdcore-adapter.sh" "$1"; }
+install_sdcore-adapter() { cached sdcore-adapter $SDCORE_ADAPTER build_sdcore-adapter; }
+
 # With it come mypy, and the library whose types mypy has to read.
 install_ruff() {
     pip_install ruff "ruff==$RUFF" "mypy==$MYPY" "mcp==$MCP" || return 1
@@ -521,6 +525,7 @@ version_of() {
         netbox) echo $NETBOX ;;
         shellcheck) echo $SHELLCHECK ;;
         prom-label-proxy) echo $LABEL_PROXY ;;
+        sdcore-adapter) echo $SDCORE_ADAPTER ;;
         ruff) echo "$RUFF-$MYPY-$MCP" ;;
         ansible-test) echo $ANSIBLE ;;
         flit) echo $FLIT ;;
@@ -554,11 +559,11 @@ names=()
 for argument in "$@"; do
     case $argument in
         --require) require=yes ;;
-        gnmic | opa | pygnmi | aiosmtpd | buf | redocly | openapi-generator | schemathesis | yanglint | chromium | keycloak | lemming | shellcheck | netbox | config-repo | kubernetes | kubernetes-node | prometheus | prom-label-proxy | ruff | helm | umoci | osmo-auc-gen | netconfd | netconf-testtool | mkdocs | mongod | cloud-init | qemu | bird | nft | ansible-test | flit | mcp) names+=("$argument") ;;
-        *) say "unknown program '$argument'; known: gnmic opa pygnmi aiosmtpd buf redocly openapi-generator schemathesis yanglint chromium keycloak lemming shellcheck netbox kubernetes kubernetes-node prometheus prom-label-proxy ruff helm umoci osmo-auc-gen netconfd netconf-testtool mkdocs mongod cloud-init qemu bird nft ansible-test flit mcp"; exit 2 ;;
+        gnmic | opa | pygnmi | aiosmtpd | buf | redocly | openapi-generator | schemathesis | yanglint | chromium | keycloak | lemming | shellcheck | netbox | config-repo | kubernetes | kubernetes-node | prometheus | prom-label-proxy | ruff | helm | umoci | osmo-auc-gen | netconfd | netconf-testtool | mkdocs | mongod | cloud-init | qemu | bird | nft | ansible-test | flit | mcp | sdcore-adapter) names+=("$argument") ;;
+        *) say "unknown program '$argument'; known: gnmic opa pygnmi aiosmtpd buf redocly openapi-generator schemathesis yanglint chromium keycloak lemming shellcheck netbox kubernetes kubernetes-node prometheus prom-label-proxy ruff helm umoci osmo-auc-gen netconfd netconf-testtool mkdocs mongod cloud-init qemu bird nft ansible-test flit mcp sdcore-adapter"; exit 2 ;;
     esac
 done
-[ ${#names[@]} -gt 0 ] || names=(opa pygnmi aiosmtpd buf redocly openapi-generator schemathesis yanglint chromium keycloak shellcheck config-repo kubernetes kubernetes-node netbox prometheus ruff helm umoci osmo-auc-gen netconfd netconf-testtool mkdocs mongod cloud-init qemu bird nft ansible-test flit mcp gnmic lemming prom-label-proxy)
+[ ${#names[@]} -gt 0 ] || names=(opa pygnmi aiosmtpd buf redocly openapi-generator schemathesis yanglint chromium keycloak shellcheck config-repo kubernetes kubernetes-node netbox prometheus ruff helm umoci osmo-auc-gen netconfd netconf-testtool mkdocs mongod cloud-init qemu bird nft ansible-test flit mcp gnmic lemming prom-label-proxy sdcore-adapter)
 
 mkdir -p "$tools/bin" "$tools/stamps" || exit 1
 exec 9> "$tools/.lock"
@@ -574,12 +579,12 @@ install_each() {
     return $missing
 }
 
-# The two that are built need the processors, and the others mostly wait for downloads: they go side by side.
+# Those that are built need the processors, and the others mostly wait for downloads: they go side by side.
 built=()
 loaded=()
 for name in "${names[@]}"; do
     case $name in
-        gnmic | lemming | prom-label-proxy) built+=("$name") ;;
+        gnmic | lemming | prom-label-proxy | sdcore-adapter) built+=("$name") ;;
         *) loaded+=("$name") ;;
     esac
 done

@@ -31,6 +31,9 @@ final class BackendState {
         // The default says nothing of an adapter, or of a NETCONF device whose profile is detected.
         fact(facts, "profile", profile.equals("standard") && encoding.isEmpty() ? "" : profile);
         fact(facts, "encoding", encoding);
+        for (String form : List.of("scalar-leaves", "split-root")) {
+            fact(facts, form, answer.path("connection").path(form).asText());
+        }
         fact(facts, "revision", target.revision());
         fact(facts, "connection", state.connection());
         fact(facts, "health", health(target));

@@ -146,7 +146,7 @@ class RocTest {
         assertThat(Base64.getDecoder().decode(value.at("/value/bytes").asText()))
                 .asString()
                 .isEqualTo("Gold");
-        assertThat(server.get(ROC + "/transactions?before=" + id)).hasSize(all.size() - 1);
+        assertThat(server.get("/transactions?before=" + id)).hasSize(all.size() - 1);
         assertThat(ok("DELETE", ROC + MOVED + "/template/t?dry-run=true", "").has("targets"))
                 .isTrue();
     }
@@ -189,5 +189,19 @@ class RocTest {
         assertThat(server.get("/spec").get("paths").has("/aether-roc-api")).isTrue();
         assertThat(server.get("/spec/aether-2.1.0-openapi3.yaml")).isEqualTo(server.get("/openapi/aether/v2.1.x.json"));
         assertThat(server.get("/aether-2.0.0-openapi3.yaml")).isEqualTo(server.get("/openapi/aether/v2.0.x.json"));
+    }
+
+    @Test
+    void dryRunNamesTheFaultsOfAllTargets() {
+        Answer answer = server.send("PATCH", ROC + "?dry-run=true", """
+                {'default-target': 'moved', 'Updates': {
+                  'template-2.1.0': [{'template-id': 't', 'sst': '128'}],
+                  'enterprises-2.0.0': {'additionalProperties': {'enterprise-id': 'old'},
+                    'enterprise': [{'enterprise-id': 'old', 'traffic-class': [{'traffic-class-id': 'gold', 'arp': 16}]}]}}}""");
+
+        assertThat(answer.status()).as("%s", answer).isEqualTo(422);
+        JsonNode violations = answer.body().path("violations");
+        assertThat(violations.findValuesAsText("target")).containsExactly("moved", "old");
+        assertThat(violations.toString()).contains("128 is 80", "arp");
     }
 }

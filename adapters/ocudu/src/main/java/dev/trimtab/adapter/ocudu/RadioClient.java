@@ -26,9 +26,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Sets the shares of slices at base stations. They cannot be read back, and a base station forgets them when it restarts. */
+/** Sets the shares of slices at base stations, and switches their cells. Shares cannot be read back, and a base station forgets both when it restarts. */
 final class RadioClient implements SystemClient {
     /** In the one error that is not about the command's form. A base station gives it while none of its cells is active. */
     private static final String NO_ACTIVE_CELL = "failed to be applied";
@@ -53,7 +54,7 @@ final class RadioClient implements SystemClient {
 
     @Override
     public List<ObjectKind> kinds() {
-        return List.of(Policies.KIND);
+        return List.of(Policies.KIND, Cells.KIND);
     }
 
     @Override
@@ -67,9 +68,10 @@ final class RadioClient implements SystemClient {
                 "a base station cannot be asked which shares it has, and also accepts those of a slice that is not in its own configuration");
     }
 
+    /** A cell that leaves the configuration stays as it is, so that deleting a disabled cell does not make it transmit. */
     @Override
     public boolean canDelete(ObjectKind kind) {
-        return true;
+        return kind.equals(Policies.KIND);
     }
 
     /** A base station adds up nothing, so the shares of all targets are added up here. */
@@ -94,7 +96,11 @@ final class RadioClient implements SystemClient {
     @Override
     public void put(WantedObject object, boolean isKnown) throws BackendException {
         long connection = station(object.system()).connect();
-        set(object.key(), object.body());
+        if (Cells.isCell(object)) {
+            Cells.put(station(object.system()), object);
+        } else {
+            set(object.key(), object.body());
+        }
         sentOver.put(object.key(), connection);
     }
 
@@ -105,7 +111,10 @@ final class RadioClient implements SystemClient {
     }
 
     private void set(ObjectKey key, JsonNode policy) throws BackendException {
-        Optional<String> error = station(key.endpoint()).set(policy);
+        Optional<String> error = Optional.ofNullable(station(key.endpoint())
+                        .call("rrm_policy_ratio_set", "policies", policy)
+                        .get("error"))
+                .map(JsonNode::asText);
         if (error.isPresent()) {
             throw error.get().contains(NO_ACTIVE_CELL)
                     ? new BackendUnavailableException(
@@ -123,6 +132,7 @@ final class RadioClient implements SystemClient {
     @Override
     public Optional<Batch> begin(URI endpoint, Optional<TransactionInfo> transaction) {
         List<WantedObject> puts = new ArrayList<>();
+        List<ObjectKey> deletes = new ArrayList<>();
         return Optional.of(new Batch() {
             @Override
             public void put(WantedObject object, boolean isKnown) {
@@ -130,8 +140,8 @@ final class RadioClient implements SystemClient {
             }
 
             @Override
-            public void delete(ObjectKey key) throws BackendException {
-                RadioClient.this.delete(key);
+            public void delete(ObjectKey key) {
+                deletes.add(key);
             }
 
             @Override
@@ -142,25 +152,37 @@ final class RadioClient implements SystemClient {
                                 - before.getOrDefault(policy.key().name(), MissingNode.getInstance())
                                         .path(Policies.MIN)
                                         .asInt()));
-                send(puts);
+                send(puts, deletes);
             }
         });
     }
 
-    private void send(List<WantedObject> policies) throws BackendException {
-        for (WantedObject policy : policies) {
-            put(policy, true);
+    /** A base station takes shares only while it has an active cell. So cells are switched on first, and off last. */
+    private void send(List<WantedObject> objects, List<ObjectKey> deletes) throws BackendException {
+        putEach(objects, object -> Cells.isCell(object) && !Cells.isOff(object));
+        for (ObjectKey key : deletes) {
+            delete(key);
+        }
+        putEach(objects, object -> !Cells.isCell(object));
+        putEach(objects, Cells::isOff);
+    }
+
+    private void putEach(List<WantedObject> objects, Predicate<WantedObject> chosen) throws BackendException {
+        for (WantedObject object : objects.stream().filter(chosen).toList()) {
+            put(object, true);
         }
     }
 
-    /** A new connection may mean a restart, so it gets all shares again. */
+    /** A new connection may mean a restart, so it gets all shares and cells again. */
     @Override
     public Optional<String> notReady(URI system, List<WantedObject> wanted) throws BackendException {
         if (!wanted.isEmpty()) {
             long connection = station(system).connect();
-            send(wanted.stream()
-                    .filter(policy -> sentOver.getOrDefault(policy.key(), 0L) != connection)
-                    .toList());
+            send(
+                    wanted.stream()
+                            .filter(policy -> sentOver.getOrDefault(policy.key(), 0L) != connection)
+                            .toList(),
+                    List.of());
         }
         return Optional.empty();
     }
@@ -170,8 +192,13 @@ final class RadioClient implements SystemClient {
             throws BackendRefusedException {
         check(endpoint, puts, deletes);
         var text = new StringBuilder();
-        puts.forEach(policy -> text.append(line("set", policy.key(), policy.body())));
-        deletes.forEach(key -> text.append(line("reset", key, Policies.neutral(key.name()))));
+        puts.forEach(put -> text.append(
+                Cells.isCell(put)
+                        ? "switch the cell " + put.key().name() + (Cells.isOff(put) ? " off\n" : " on\n")
+                        : line("set", put.key(), put.body())));
+        deletes.stream()
+                .filter(key -> canDelete(key.kind()))
+                .forEach(key -> text.append(line("reset", key, Policies.neutral(key.name()))));
         return Optional.of(text.toString());
     }
 

@@ -17,9 +17,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Gives every base station of a site the shares of the site's 5G slices. */
+/** Gives every base station of a site the shares of the site's 5G slices, and says which of its cells are on. */
 final class RadioTranslation implements Translation {
     private static final String ENDPOINT = "trimtab-slicing:control-endpoint";
+    private static final String IDENTITY = "trimtab-slicing:cell-identity";
 
     @Override
     public boolean isAllOrNothing() {
@@ -36,6 +37,7 @@ final class RadioTranslation implements Translation {
         Set<URI> stations = new TreeSet<>();
         boolean missesCells = false;
         for (ConfigNode cell : site.list("small-cell", "small-cell-id")) {
+            addSwitch(site, cell, wanted);
             if (cell.isOn("enable") && cell.has(ENDPOINT)) {
                 stations.add(ProxyLeaves.AETHER_SITE.route(site, cell.address(ENDPOINT)));
             } else {
@@ -76,6 +78,18 @@ final class RadioTranslation implements Translation {
         }
     }
 
+    private static void addSwitch(ConfigNode site, ConfigNode cell, Wanted wanted) throws UntranslatableException {
+        if (cell.has(ENDPOINT) && cell.has(IDENTITY)) {
+            URI station = ProxyLeaves.AETHER_SITE.route(site, cell.address(ENDPOINT));
+            wanted.add(Cells.of(
+                    station, cell.path(), plmn(site), Long.parseLong(cell.text(IDENTITY), 16), cell.isOn("enable")));
+        } else if (!cell.isOn("enable")) {
+            cell.notSent(
+                    "enable",
+                    "The cell goes on transmitting. To switch it off, set its control-endpoint and its cell-identity.");
+        }
+    }
+
     /** Tells every owner of a base station that is overbooked already. {@link RadioClient#check} lets it get no worse. */
     @Override
     public void combine(Combination all) {
@@ -93,8 +107,12 @@ final class RadioTranslation implements Translation {
     }
 
     private static String name(ConfigNode site, ConfigNode slice) throws UntranslatableException {
+        return Policies.name(plmn(site), slice.hexadecimal("sst"), slice.hexadecimal("sd"));
+    }
+
+    private static String plmn(ConfigNode site) throws UntranslatableException {
         ConfigNode imsi = site.container("imsi-definition");
-        return Policies.name(imsi.text("mcc") + imsi.text("mnc"), slice.hexadecimal("sst"), slice.hexadecimal("sd"));
+        return imsi.text("mcc") + imsi.text("mnc");
     }
 
     @Override

@@ -27,7 +27,6 @@ import org.jspecify.annotations.Nullable;
 final class Station implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final int ANSWER_CHARACTERS_MAX = 65_536;
-    private static final String COMMAND = "rrm_policy_ratio_set";
 
     private final HttpClient http;
     private final Proxies proxies;
@@ -50,17 +49,14 @@ final class Station implements AutoCloseable {
         return connections;
     }
 
-    /** Sends a policy; returns the base station's error, or empty if it has accepted it. */
-    synchronized Optional<String> set(JsonNode policy) throws BackendUnavailableException {
-        ObjectNode command = JSON.createObjectNode().put("cmd", COMMAND).set("policies", policy);
+    /** Sends a command with one argument, and returns the answer. That has the member {@code error} if the base station refuses. */
+    synchronized JsonNode call(String name, String argument, JsonNode value) throws BackendUnavailableException {
+        ObjectNode command = JSON.createObjectNode().put("cmd", name).set(argument, value);
         String text = await(open().send(command.toString()));
         try {
             JsonNode answer = JSON.readTree(text);
-            if (answer.has("error")) {
-                return Optional.of(answer.get("error").asText());
-            }
-            if (answer.path("cmd").asText().equals(COMMAND)) {
-                return Optional.empty();
+            if (answer.has("error") || answer.path("cmd").asText().equals(name)) {
+                return answer;
             }
         } catch (JsonProcessingException _) {
             // Told below.

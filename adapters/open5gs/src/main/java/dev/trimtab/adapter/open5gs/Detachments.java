@@ -44,7 +44,10 @@ record Detachments(Database database, List<Core> cores, Fence fence) {
     private static final Duration KEPT = Duration.ofMinutes(5);
 
     private static final String FOLLOWED =
-            "In 4G, the HSS detaches a device that loses its service. Other changes take effect when the device attaches again.";
+            "In 4G, an HSS up to 2.8.0 detaches a device that loses its service, and an alarm says if the session lasts. Other changes take effect when the device attaches again.";
+
+    private static final String UNSEEN =
+            "In 4G, the session may last: an HSS after 2.8.0 follows no changes, and without the URL of the MME in open5gs/mme, Trimtab cannot see whether the device is detached.";
     private static final String NOT_FOLLOWED =
             "In 4G, unless the HSS follows changes, a device keeps its service and its settings until the MME forgets it, even if it attaches again.";
 
@@ -69,9 +72,12 @@ record Detachments(Database database, List<Core> cores, Fence fence) {
         if (!cores.stream().allMatch(Core::hssFollowsChanges)) {
             return NOT_FOLLOWED;
         }
-        return cores.stream().map(core -> core.uris().get(database)).allMatch(uri -> uri != null && uri.awaitsPrimary())
-                ? FOLLOWED
-                : MAY_BE_LOST;
+        if (!cores.stream()
+                .map(core -> core.uris().get(database))
+                .allMatch(uri -> uri != null && uri.awaitsPrimary())) {
+            return MAY_BE_LOST;
+        }
+        return cores.stream().allMatch(core -> core.metrics().containsKey("mme")) ? FOLLOWED : UNSEEN;
     }
 
     Optional<SystemAlarm> alarm() throws BackendException {

@@ -2,11 +2,14 @@ package dev.trimtab.adapter.open5gs;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.hash.HashFunction;
+import com.google.common.hash.Hashing;
 import dev.trimtab.adapter.open5gs.ConfigurationImport.MisfitException;
 import dev.trimtab.engine.tree.RandomNames;
 import dev.trimtab.plugin.aether.v2_1.ImsiFormat;
 import dev.trimtab.plugin.aether.v2_1.Ipv4Range;
 import java.net.URI;
+import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,6 +25,9 @@ import java.util.regex.Pattern;
  * breaks one, such as a fixed address, and the rest would then overwrite the document.
  */
 final class SiteImport {
+    /** Its key lasts as long as the process, so an import has the names of its preview. */
+    private static final HashFunction NAMES = Hashing.hmacSha256(new SecureRandom().generateSeed(32));
+
     private static final Pattern KEY = Pattern.compile("[0-9a-f]{32}");
     private static final String OCTET = "(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)";
     private static final Pattern ADDRESS = Pattern.compile("(" + OCTET + "\\.){3}" + OCTET);
@@ -98,7 +104,7 @@ final class SiteImport {
         checkSessions(
                 held.sessions(), device == null ? "" : device.path("device-id").asText());
 
-        String name = RandomNames.next("sim");
+        String name = RandomNames.of("sim", NAMES, List.of(database.toString(), imsi));
         card = card == null ? cards.add(name).put("imsi", imsi) : card;
         setKeys(card, secrets, held.amf());
         device = device == null

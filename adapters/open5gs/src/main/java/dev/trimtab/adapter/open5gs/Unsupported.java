@@ -29,6 +29,7 @@ final class Unsupported {
                         "/site/monitoring",
                         "/site/fabric",
                         "/site/small-cell/control-endpoint",
+                        "/site/small-cell/cell-identity",
                         "/site/connectivity-service/ran-5g-service",
                         "acc-prometheus-url",
                         "/site/imsi-definition/enterprise",
@@ -78,8 +79,9 @@ final class Unsupported {
         site.list("upf", "upf-id").forEach(upf -> upf.notNeeded(YAML));
         for (ConfigNode cell : site.list("small-cell", "small-cell-id")) {
             cell.notNeeded("tac", YAML);
-            if (!cell.isOn("enable")) {
-                cell.notSent("Open5GS takes every base station that connects, also a disabled one.");
+            if (!cell.isOn("enable") && !adapters.contains("ocudu")) {
+                cell.notSent(
+                        "The cell goes on transmitting: Open5GS takes every base station that connects, also a disabled one.");
             }
         }
         for (ConfigNode slice : site.list("slice", "slice-id")) {

@@ -208,7 +208,11 @@ class ReplicaSetTest extends DatabaseFixture {
                 await().until(() -> !hss.isAttached(phone));
                 assertThat(isActiveAt(mongo)).isFalse();
                 assertThat(hss.isAttached(Operator.phone(2))).isTrue();
-                assertThat(adapter.remarks(ACME)).allMatch(remark -> remark.status() == Remark.Status.NOT_NEEDED);
+                assertThat(adapter.remarks(ACME))
+                        .as("without the MME's state, nothing shows that the HSS still follows changes")
+                        .filteredOn(remark -> remark.status() != Remark.Status.NOT_NEEDED)
+                        .hasSize(status.equals("retired") ? 0 : 1)
+                        .allSatisfy(remark -> assertThat(remark.reason()).contains("after 2.8.0", "open5gs/mme"));
                 assertThat(drift()).isEmpty();
             }
         }

@@ -44,8 +44,29 @@ final class CoreCheck {
         this.acceptedGroups = objects.accepted(core, Kinds.DEVICE_GROUP);
     }
 
+    void run(Takeover takeover) throws BackendException {
+        reasons.addAll(takeover.losses());
+        checkLimits();
+        checkAtCore();
+        if (!reasons.isEmpty()) {
+            throw new BackendRefusedException(String.join("; ", reasons) + HOLDS_UP);
+        }
+    }
+
+    private void checkLimits() throws BackendException {
+        for (WantedObject group : puts(Kinds.DEVICE_GROUP)) {
+            JsonNode accepted = acceptedGroups.getOrDefault(group.key().name(), NOTHING);
+            if (SharedGroups.isTranslated(group.body())
+                    && !GroupLimits.refusals(group.body(), accepted).isEmpty()) {
+                // An older core may have these values already, from another program.
+                GroupLimits.refusals(group.body(), objects.read(group.key()).orElse(NOTHING))
+                        .forEach(reason -> refuse(group, reason));
+            }
+        }
+    }
+
     /** Asks the core only if a slice, or the members or the pool of a group change. */
-    void run() throws BackendException {
+    private void checkAtCore() throws BackendException {
         boolean gainsMembers = puts(Kinds.DEVICE_GROUP).stream()
                 .anyMatch(group -> !gained(group, acceptedGroups).isEmpty());
         if (!gainsMembers
@@ -59,9 +80,6 @@ final class CoreCheck {
         checkPools(held, after);
         if (gainsMembers) {
             checkMembers(after.values());
-        }
-        if (!reasons.isEmpty()) {
-            throw new BackendRefusedException(String.join("; ", reasons) + HOLDS_UP);
         }
     }
 

@@ -10,7 +10,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Says what a change writes at a core, and whether that restarts its address pools. */
@@ -24,7 +26,13 @@ final class CorePreview {
 
     private CorePreview() {}
 
-    static String of(CoreObjects objects, URI core, List<WantedObject> puts, List<ObjectKey> deletes) {
+    /** @param takeover gives the lines for an object that another program has left at the core */
+    static String of(
+            CoreObjects objects,
+            URI core,
+            List<WantedObject> puts,
+            List<ObjectKey> deletes,
+            Function<WantedObject, Optional<String>> takeover) {
         Map<ObjectKind, Map<String, JsonNode>> accepted = new HashMap<>();
         var text = new StringBuilder();
         List<ObjectKey> removed = deletes.stream().filter(key -> !isKeys(key)).toList();
@@ -37,7 +45,7 @@ final class CorePreview {
             ObjectKey key = object.key();
             JsonNode was = accepted.computeIfAbsent(key.kind(), kind -> objects.accepted(core, kind))
                     .get(key.name());
-            text.append(was == null ? "create " : "update ").append(key).append('\n');
+            text.append(takeover.apply(object).orElse((was == null ? "create " : "update ") + key + "\n"));
         }
         removed.forEach(key -> text.append("delete ").append(key).append('\n'));
         text.append(ofKeys(

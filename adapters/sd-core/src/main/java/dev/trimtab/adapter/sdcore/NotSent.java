@@ -39,6 +39,7 @@ final class NotSent {
                         "/site/connectivity-service/ran-5g-service")
                 .always("It is for the adapter open5gs.", "/site/connectivity-service/open5gs")
                 .always("It says where the shares of slices go.", "/site/small-cell/control-endpoint")
+                .always("It is for the cell's base station.", "/site/small-cell/cell-identity")
                 .always("It says where the fabric's part of slices goes.", "/site/fabric")
                 .always("SD-Core knows a cell by its name and tracking area.", "/site/small-cell/address")
                 .always("SD-Core knows a subscriber by the IMSI alone.", "/site/device/imei", "/site/sim-card/iccid")
@@ -55,6 +56,7 @@ final class NotSent {
                         "/site/connectivity-service/core-5g/amf-endpoint",
                         "/site/imsi-definition",
                         "/site/small-cell",
+                        "/site/small-cell/tac",
                         "/site/upf",
                         "/site/upf/address",
                         "/site/upf/port",
@@ -74,10 +76,17 @@ final class NotSent {
     }
 
     /** Marks a site without a core, and the addresses that SD-Core does not support. */
-    static void ofSite(ConfigNode site) {
+    static void ofSite(ConfigNode site, Set<String> adapters) {
         if (!hasCore(site)) {
             site.notSent("The site has no endpoint of a core, so no core gets it.");
             return;
+        }
+        for (ConfigNode cell : site.list("small-cell", "small-cell-id")) {
+            if (!cell.isOn("enable") && !adapters.contains("ocudu")) {
+                cell.notSent(
+                        "enable",
+                        "The cell goes on transmitting: SD-Core only leaves it out of its slices. Switch it off at its base station.");
+            }
         }
         for (ConfigNode device : site.list("device", "device-id")) {
             device.notSent(

@@ -122,7 +122,7 @@ final class SdCoreClient implements SystemClient {
 
     @Override
     public void check(URI endpoint, List<WantedObject> puts, List<ObjectKey> deletes) throws BackendException {
-        new CoreCheck(objects, endpoint, puts, deletes).run();
+        new CoreCheck(objects, endpoint, puts, deletes).run(new Takeover(objects, endpoint, puts));
         attached().groups().check(puts);
         if (Stream.concat(puts.stream().map(WantedObject::key), deletes.stream())
                 .anyMatch(key ->
@@ -142,13 +142,14 @@ final class SdCoreClient implements SystemClient {
     @Override
     public Optional<String> preview(URI endpoint, List<WantedObject> puts, List<ObjectKey> deletes)
             throws BackendException {
-        String text = CorePreview.of(objects, endpoint, puts, deletes);
         try {
-            new CoreCheck(objects, endpoint, puts, deletes).run();
+            var takeover = new Takeover(objects, endpoint, puts);
+            new CoreCheck(objects, endpoint, puts, deletes).run(takeover);
             attached().groups().check(puts);
-            return Optional.of(text);
+            return Optional.of(CorePreview.of(objects, endpoint, puts, deletes, takeover::preview));
         } catch (BackendUnavailableException e) {
-            return Optional.of(text + "Not compared with the other slices of the core: " + e.reason() + "\n");
+            return Optional.of(CorePreview.of(objects, endpoint, puts, deletes, _ -> Optional.empty())
+                    + "Not compared with the other slices of the core: " + e.reason() + "\n");
         }
     }
 

@@ -78,7 +78,7 @@ public final class SdCoreTranslation implements Translation {
 
     @Override
     public void translate(ConfigNode configuration, ConfigNode site, Wanted wanted) {
-        NotSent.ofSite(site);
+        NotSent.ofSite(site, adapters);
         Map<URI, Set<String>> admitted = new HashMap<>();
         for (ConfigNode slice : site.list("slice", "slice-id")) {
             try {
@@ -133,6 +133,7 @@ public final class SdCoreTranslation implements Translation {
         Collisions.tell(all);
         CardOwners.settle(all);
         SharedBySlice.settle(all);
+        GroupLimits.settle(all);
         OverlappingPools.tell(all);
         RuleRoom.settle(all);
         LiveSessions.tell(all);

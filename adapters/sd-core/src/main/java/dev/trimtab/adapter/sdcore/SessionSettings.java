@@ -45,10 +45,14 @@ final class SessionSettings {
 
     static String ofSlice(JsonNode slice) {
         return Bodies.rules(slice).stream()
-                .map(rule -> Rules.words(rule) + " (" + TrafficClasses.words(rule.path("traffic-class"))
-                        + rate(rule, "uplink") + rate(rule, "downlink") + ")")
+                .map(SessionSettings::ofRule)
                 .collect(Collectors.joining(
                         "; ", Bodies.snssai(slice) + ", UPF " + SharedInventory.upfName(slice) + "; ", ""));
+    }
+
+    static String ofRule(JsonNode rule) {
+        return Rules.words(rule) + " (" + TrafficClasses.words(rule.path("traffic-class")) + rate(rule, "uplink")
+                + rate(rule, "downlink") + ")";
     }
 
     private static String rate(JsonNode rule, String direction) {

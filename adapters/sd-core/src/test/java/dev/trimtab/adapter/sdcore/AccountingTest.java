@@ -127,8 +127,10 @@ class AccountingTest {
         enterprise.withObject(SITE).remove("slice");
 
         assertThat(Translations.remarks(TRANSLATION, enterprise))
-                .isNotEmpty()
-                .allMatch(remark -> remark.status() == Remark.Status.NOT_NEEDED);
+                .filteredOn(remark -> remark.status() != Remark.Status.NOT_NEEDED)
+                .extracting(remark -> remark.path().toString())
+                .as("only the disabled cell, which goes on transmitting")
+                .containsExactly("/site[site-id=berlin]/small-cell[small-cell-id=yard]/enable");
     }
 
     @Test

@@ -2,10 +2,13 @@ package dev.trimtab.adapter.sdcore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.fixtures.sdcore.Attachment;
 import dev.trimtab.fixtures.sdcore.Version;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The newest webconsole refuses cards of other mobile networks, and another mobile network for a slice. */
 class NewestCoreTest extends PhoneFixture {
@@ -56,5 +59,65 @@ class NewestCoreTest extends PhoneFixture {
         apply(acme);
 
         attach(FOREIGN);
+    }
+
+    @Test
+    void groupWhoseClassHasAGuaranteedRateIsServedAndLosesCards() throws Exception {
+        acme.at("/device-group/0").put("traffic-class", "video");
+        apply(acme);
+        attach(A);
+        assertThat(listed(acme).toString()).contains("5QI 9, ARP 4");
+
+        acme.at("/sim-card/0").put("enable", false);
+        apply(acme);
+
+        assertThat(core.phones().attach(A)).isNotInstanceOf(Attachment.Session.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {11, 68, 128})
+    void other5qiOfAGroupIsRefused(int qci) {
+        ((ObjectNode) acme.root.at("/onf-traffic-class:traffic-class/0")).put("qci", qci);
+
+        assertRefused(acme, "5QI " + qci, "69, 70, 79 or 80");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"iot_net", "rack1", "SGSN", "a.gprs", "a..b", "-a", "a-"})
+    void invalidDnnIsRefused(String dnn) {
+        acme.at("/ip-domain/0").put("dnn", dnn);
+
+        assertRefused(acme, "DNN '" + dnn + "'");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"iot-net", "track1", "agprs", "A.b", "5"})
+    void validDnnIsTaken(String dnn) throws Exception {
+        acme.at("/ip-domain/0").put("dnn", dnn);
+        apply(acme);
+
+        attach(A);
+    }
+
+    @Test
+    void dnnThatAnOlderCoreHasAlreadyMayStay() throws Exception {
+        core.run(Version.NEW);
+        acme.at("/ip-domain/0").put("dnn", "iot_net");
+        storeUnchecked(acme);
+        acme.add("/device-group/0", "device", "{'device-id': 'd'}");
+
+        apply(acme);
+
+        attach("208930100000014");
+    }
+
+    @Test
+    void disabledCellIsListedAsTransmitting() throws Exception {
+        acme.add("", "small-cell", "{'small-cell-id': 'yard', 'tac': '2', 'enable': false}");
+        apply(acme);
+
+        assertThat(listed(acme))
+                .singleElement()
+                .satisfies(remark -> assertThat(remark.reason()).contains("goes on transmitting"));
     }
 }

@@ -116,12 +116,12 @@ class SdCoreBackendTest {
     void aRefusalCarriesTheWordsOfTheCoreAndIsTakenBack() throws Exception {
         apply();
         at("/onf-site:site/0/ip-domain/0").put("dnn", "pictures");
-        at("/onf-site:site/0/ip-domain/1").put("dnn", ""); // the core wants a name here
+        at("/onf-site:site/0/sim-card/2").put("imsi", "208931"); // the core wants more digits
 
         assertThatExceptionOfType(BackendRefusedException.class)
                 .isThrownBy(this::apply)
                 .withMessageContaining("device group 'trucks'")
-                .withMessageContaining("400: dnn is not provided");
+                .withMessageContaining("400: invalid imsi");
         assertThat(core.object(Kind.DEVICE_GROUP, "cameras")
                         .orElseThrow()
                         .at("/ip-domains/0/dnn")
@@ -136,7 +136,7 @@ class SdCoreBackendTest {
         Map<String, JsonNode> slices = core.objects(Kind.NETWORK_SLICE);
         forgetEverything();
         at("/onf-site:site/0/ip-domain/0").put("dnn", "pictures");
-        at("/onf-site:site/0/ip-domain/1").put("dnn", ""); // the core wants a name here
+        at("/onf-site:site/0/sim-card/2").put("imsi", "208931"); // the core wants more digits
 
         assertThatExceptionOfType(BackendRefusedException.class).isThrownBy(this::apply);
 

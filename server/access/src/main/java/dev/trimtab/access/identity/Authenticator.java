@@ -68,6 +68,9 @@ public final class Authenticator {
                 return identity.get();
             }
         }
+        if (credentials instanceof Credentials.OfRocPortal(Credentials.Bearer bearer)) {
+            return verify(bearer, origin);
+        }
         throw new Failure.Unauthenticated(
                         credentials instanceof Credentials.None
                                 ? "the request does not say who sent it: send a token, or a user's name and password"

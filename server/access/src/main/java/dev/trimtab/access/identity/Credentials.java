@@ -22,6 +22,9 @@ public sealed interface Credentials {
         }
     }
 
+    /** A bearer token at a route of ROC's portal. There it may also be an ID token of that portal. */
+    record OfRocPortal(Bearer bearer) implements Credentials {}
+
     /** A user's name and password. */
     record Basic(String user, String password) implements Credentials {
         @Override

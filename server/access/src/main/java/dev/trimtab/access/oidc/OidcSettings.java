@@ -19,6 +19,7 @@ import javax.net.ssl.SSLContext;
  *     those that Java trusts
  * @param scopes what the server asks for when somebody signs in; {@code oidc-scopes}, default {@code openid profile}
  * @param personClaim marks the access tokens of people; {@code oidc-person-claim}, without it all are those of programs
+ * @param rocClient the client whose ID tokens count at the routes of ROC's portal; {@code oidc-roc-client}, default none
  */
 public record OidcSettings(
         URI issuer,
@@ -29,7 +30,8 @@ public record OidcSettings(
         String nameClaim,
         Optional<SSLContext> tls,
         List<String> scopes,
-        Optional<PersonClaim> personClaim) {
+        Optional<PersonClaim> personClaim,
+        Optional<String> rocClient) {
     public OidcSettings {
         groupsClaims = List.copyOf(groupsClaims);
         scopes = List.copyOf(scopes);

@@ -31,7 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Verifies the provider's tokens: signature, algorithm, issuer, audience and expiry. Only access tokens are credentials. Source: RFC 7519, RFC 8725, RFC 9068.
+ * Verifies the provider's tokens: signature, algorithm, issuer, audience and expiry. Only access tokens are credentials, except at the routes of ROC's portal (ADR 242). Source: RFC 7519, RFC 8725, RFC 9068.
  *
  * <p>A token that was verified is good until it expires, also when the provider changes its keys meanwhile.
  */
@@ -55,6 +55,8 @@ final class ProviderTokens implements CredentialVerifier {
     private final VerifiedTokens<Identity> verified = new VerifiedTokens<>();
     private final String issuer;
     private final String client;
+    private final Optional<String> rocClient;
+    private final Provider provider;
     private final Optional<PersonClaim> personClaim;
     private final DefaultJWTProcessor<SecurityContext> accessTokens;
     private final DefaultJWTProcessor<SecurityContext> idTokens;
@@ -63,6 +65,8 @@ final class ProviderTokens implements CredentialVerifier {
         this.clock = clock;
         this.names = new ClaimNames(settings.nameClaim(), settings.groupsClaims());
         this.client = settings.client();
+        this.rocClient = settings.rocClient();
+        this.provider = provider;
         this.personClaim = settings.personClaim();
         this.issuer = settings.issuer().toString();
         this.idTokens = processor(provider, new RequiredClaims(issuer, client, "oidc-client", clock));
@@ -142,9 +146,28 @@ final class ProviderTokens implements CredentialVerifier {
 
     @Override
     public Optional<Identity> verify(Credentials credentials) {
-        return credentials instanceof Credentials.Bearer(String token)
-                ? Optional.of(identity(token))
-                : Optional.empty();
+        return switch (credentials) {
+            case Credentials.Bearer(String token) -> Optional.of(identity(token));
+            case Credentials.OfRocPortal(Credentials.Bearer(String token)) ->
+                // Not remembered among the verified tokens, which count at every route.
+                rocClient
+                        .filter(roc -> isIdTokenOf(roc, token))
+                        .map(roc -> read(
+                                token,
+                                processor(provider, new RequiredClaims(issuer, roc, "oidc-roc-client", clock)),
+                                false));
+            default -> Optional.empty();
+        };
+    }
+
+    /** Judges by what the token says, before its signature is verified. */
+    private static boolean isIdTokenOf(String client, String token) {
+        try {
+            SignedJWT jwt = SignedJWT.parse(token);
+            return TokenKind.isIdTokenOf(client, jwt, jwt.getJWTClaimsSet());
+        } catch (ParseException _) {
+            return false;
+        }
     }
 
     /** The identity of an access token; throws as {@link #verify}. */
@@ -152,19 +175,21 @@ final class ProviderTokens implements CredentialVerifier {
         if (token.length() > Credentials.HEADER_BYTES_MAX) {
             throw refused("it is longer than " + Credentials.HEADER_BYTES_MAX + " characters");
         }
-        Identity identity = verified.get(token, this::read);
+        Identity identity = verified.get(token, _ -> read(token, accessTokens, true));
         if (identity.expires().stream().noneMatch(clock.instant()::isBefore)) {
             throw refused("it has expired");
         }
         return identity;
     }
 
-    private Identity read(String token) {
+    private Identity read(String token, DefaultJWTProcessor<SecurityContext> processor, boolean mustBeAccessToken) {
         try {
             JWT jwt = JWTParser.parse(token);
             requireAlgorithm(jwt);
-            JWTClaimsSet claims = accessTokens.process(jwt, null);
-            TokenKind.requireAccessToken(jwt, claims, client);
+            JWTClaimsSet claims = processor.process(jwt, null);
+            if (mustBeAccessToken) {
+                TokenKind.requireAccessToken(jwt, claims, client);
+            }
             Instant expires = claims.getExpirationTime().toInstant().plus(RequiredClaims.SKEW);
             boolean isPerson = personClaim.filter(claim -> claim.marks(claims)).isPresent();
             return new Identity(names.principal(claims, isPerson), Optional.of(expires));

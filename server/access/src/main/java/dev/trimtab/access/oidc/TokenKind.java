@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Distinguishes access tokens from ID tokens. An ID token says to a program who signed in there, and opens nothing. Providers sign both with the same
+ * Distinguishes access tokens from ID tokens. An ID token says to a program who signed in there, and opens nothing but the routes of ROC's portal. Providers sign both with the same
  * key, and often for the same audience. Source: RFC 8725, section 3.12; RFC 9068.
  */
 final class TokenKind {
@@ -46,6 +46,18 @@ final class TokenKind {
         if (!hasAny(claims, OF_ACCESS_TOKENS)) {
             requireOtherMark(claims, client);
         }
+    }
+
+    /** Whether a token is for this client, and has no mark of another kind. Logout tokens have the claim {@code events}. */
+    static boolean isIdTokenOf(String client, JWT token, JWTClaimsSet claims) {
+        JOSEObjectType type = token.getHeader().getType();
+        return claims.getAudience().contains(client)
+                && (claims.getClaim("azp") == null || client.equals(claims.getClaim("azp")))
+                && (type == null || type.equals(JOSEObjectType.JWT))
+                && claims.getClaim("events") == null
+                && KIND.keySet().stream()
+                        .map(claims::getClaim)
+                        .allMatch(kind -> kind == null || kind.toString().equalsIgnoreCase("id"));
     }
 
     private static void requireOtherMark(JWTClaimsSet claims, String client) throws BadJWTException {

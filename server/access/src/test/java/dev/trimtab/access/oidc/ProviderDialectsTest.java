@@ -57,7 +57,8 @@ class ProviderDialectsTest {
                 "preferred_username",
                 Optional.empty(),
                 List.of("openid", "profile", "offline_access"),
-                personClaim.map(PersonClaim::parse));
+                personClaim.map(PersonClaim::parse),
+                Optional.empty());
         return OpenIdConnect.connect(settings, OutboundProxy.NONE, () -> now).on(store);
     }
 

@@ -59,7 +59,8 @@ class ProviderTokensTest {
                 "preferred_username",
                 Optional.empty(),
                 List.of("openid", "groups", "offline_access"),
-                Optional.of(PersonClaim.parse("idtyp=user")));
+                Optional.of(PersonClaim.parse("idtyp=user")),
+                Optional.empty());
         return OpenIdConnect.connect(settings, OutboundProxy.NONE, now::get).on(store);
     }
 

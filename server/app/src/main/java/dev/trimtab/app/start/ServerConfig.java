@@ -535,7 +535,8 @@ public record ServerConfig(
                     text("oidc-name-claim", "preferred_username"),
                     file("oidc-authorities").map(file -> trusting(file).context()),
                     scopes("oidc-scopes"),
-                    personClaim("oidc-person-claim"));
+                    personClaim("oidc-person-claim"),
+                    Optional.ofNullable(optional("oidc-roc-client")));
             if (issuer == null && values.keySet().stream().anyMatch(key -> key.startsWith("oidc-"))) {
                 throw new StartException("setting oidc-issuer is missing, and the other settings of oidc need it");
             }

@@ -72,7 +72,8 @@ public record DeviceAdvice(Models models, YangRepositories repositories) {
     private static void put(Map<String, String> settings, ObjectNode connection) {
         settings.forEach((name, value) -> {
             switch (name) {
-                case "wrap-values", "master-arbitration" -> connection.put(name, Boolean.parseBoolean(value));
+                case "wrap-values", "scalar-leaves", "split-root", "master-arbitration" ->
+                    connection.put(name, Boolean.parseBoolean(value));
                 case "message-bytes-max" -> connection.put(name, Long.parseLong(value));
                 default -> connection.put(name, value);
             }

@@ -47,6 +47,11 @@ public interface Backend extends AutoCloseable {
      */
     void set(BackendChange change) throws BackendRefusedException, BackendUnavailableException;
 
+    /** The leaves of the connection that the backend has turned out to need, and that are in use without being stored. Does not block. */
+    default Map<String, String> learnedSettings() {
+        return Map.of();
+    }
+
     /** The rights that a test login has proved, from the least to the most. */
     enum Access {
         /** The server cannot open a connection by itself. */

@@ -11,7 +11,7 @@ public interface Connector {
     /**
      * Begins to connect and returns at once.
      *
-     * @param onSession called after each change of {@link Backend#session} or {@link Backend#problem}; returns quickly
+     * @param onSession called after each change of {@link Backend#session}, {@link Backend#problem} or {@link Backend#learnedSettings}; returns quickly
      */
     Backend connect(TargetId target, ConnectionSettings settings, Runnable onSession);
 

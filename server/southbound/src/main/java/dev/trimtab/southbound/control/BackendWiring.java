@@ -19,10 +19,12 @@ record BackendWiring(BackendController of, Runner runner, UnsavedEdits unsavedEd
     /** Opens a connection. Each change of its session wakes the loop and updates the observation. */
     Backend open() {
         of.stream().reset();
+        var learn = new AtomicReference<Runnable>(() -> {});
         var observe = new AtomicReference<Runnable>(() -> {});
         Runnable onSession = () -> {
             of.submit(new Event.Signalled());
             observe.get().run();
+            learn.get().run();
         };
         Backend device = of.shared()
                 .connector()
@@ -31,6 +33,8 @@ record BackendWiring(BackendController of, Runner runner, UnsavedEdits unsavedEd
                         of.connection(),
                         () -> of.hold().record().identity(),
                         onSession);
+        var learned = new LearnedSettings(of, this);
+        learn.set(() -> learned.follow(device.learnedSettings()));
         Backend opened =
                 of.connection().isObserved() ? new ReadOnlyBackend(of.id().target(), device) : device;
         ChangeWatcher watcher = watchChanges(opened);

@@ -39,6 +39,9 @@ import java.util.Optional;
  * browsers have it in a cookie, which no script can read.
  */
 public final class SessionResource {
+    /** The attribute of a request whose route also takes the ID tokens of the client in {@code oidc-roc-client}. */
+    public static final String TAKES_ID_TOKENS = "takes-id-tokens";
+
     private static final String COOKIE = "trimtab-session";
 
     private final Authenticator authenticator;
@@ -117,7 +120,9 @@ public final class SessionResource {
         if (mayBeAdded && !ctx.method().equals(GET) && !ctx.method().equals(HEAD)) {
             origins.requireOwn(ctx);
         }
-        return credentials;
+        return credentials instanceof Credentials.Bearer bearer && ctx.attribute(TAKES_ID_TOKENS) != null
+                ? new Credentials.OfRocPortal(bearer)
+                : credentials;
     }
 
     /**

@@ -1,8 +1,12 @@
 package dev.trimtab.feature.roc;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.collect.Maps;
 import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.Json;
+import dev.trimtab.api.rest.http.Problem;
+import dev.trimtab.api.rest.http.ProblemException;
+import dev.trimtab.api.rest.http.Problems;
 import dev.trimtab.api.rest.node.Configurations;
 import dev.trimtab.api.rest.node.ModelRequest;
 import dev.trimtab.api.rest.transaction.ChangeCodec;
@@ -66,29 +70,48 @@ public final class AetherPatchResource {
         requireKnown(extensions, EXTENSIONS, "Extensions");
         Options options = options(call, extensions);
         Map<TargetId, ModelId> versions = new HashMap<>();
-        Map<TargetId, AetherPatch> patches = patches(principal, body, versions);
+        Map<TargetId, AetherPatch> patches = patches(call, body, versions);
         List<Operation> operations = patches.values().stream()
                 .flatMap(patch -> patch.operations().stream())
                 .toList();
         var request = new Change(principal, new What.InVersions(operations, Map.of(), versions), options);
-        patches.forEach((target, patch) -> failIfInvalid(target, patch.violations(), request));
-        codec.send(call.ctx(), changes.make(request), 200);
+        if (patches.values().stream().anyMatch(patch -> !patch.violations().isEmpty())) {
+            failIfInvalid(patches, versions, request);
+        }
+        try {
+            codec.send(call.ctx(), changes.make(request), 200);
+        } catch (FailureException e) {
+            if (e.failure() instanceof Failure.Invalid && patches.size() > 1) {
+                failIfInvalid(patches, versions, request);
+            }
+            throw e;
+        }
     }
 
-    /** What is wrong with identifiers is told with everything else that is wrong, which a dry run finds. */
-    private void failIfInvalid(TargetId target, List<Violation> identifiers, Change request) {
-        if (identifiers.isEmpty()) {
-            return;
-        }
-        List<Violation> violations = new ArrayList<>(identifiers);
-        try {
-            var _ = changes.make(request.asDryRun());
-        } catch (FailureException e) {
-            if (e.failure() instanceof Failure.Invalid(TargetId other, var found) && other.equals(target)) {
-                violations.addAll(found);
+    /** Refuses a patch with the violations of all its targets: those of their identifiers, and those that a dry run of each finds. */
+    private void failIfInvalid(Map<TargetId, AetherPatch> patches, Map<TargetId, ModelId> versions, Change request) {
+        List<Failure.Invalid> invalid = new ArrayList<>();
+        patches.forEach((target, patch) -> {
+            List<Violation> violations = new ArrayList<>(patch.violations());
+            var alone = new What.InVersions(patch.operations(), Map.of(), Maps.filterKeys(versions, target::equals));
+            try {
+                var _ = changes.make(new Change(request.principal(), alone, request.options()).asDryRun());
+            } catch (FailureException e) {
+                if (e.failure() instanceof Failure.Invalid(TargetId other, var found) && other.equals(target)) {
+                    violations.addAll(found);
+                }
             }
+            if (!violations.isEmpty()) {
+                invalid.add(new Failure.Invalid(target, violations));
+            }
+        });
+        if (!invalid.isEmpty()) {
+            var all = invalid.stream()
+                    .flatMap(one -> Problem.violations(one.violations()).stream()
+                            .map(violation -> violation.withTarget(one.target().value())))
+                    .toList();
+            throw new ProblemException(Problems.of(invalid.getFirst()).with("violations", all));
         }
-        throw new Failure.Invalid(target, violations).asException();
     }
 
     private static void requireKnown(JsonNode object, Set<String> known, String where) {
@@ -113,7 +136,7 @@ public final class AetherPatchResource {
     }
 
     /** @param versions gets the version that the objects of a target are written for, if the target has another one */
-    private Map<TargetId, AetherPatch> patches(Principal principal, JsonNode body, Map<TargetId, ModelId> versions) {
+    private Map<TargetId, AetherPatch> patches(Call<?> call, JsonNode body, Map<TargetId, ModelId> versions) {
         Map<TargetId, LoadedModel> models = new HashMap<>();
         String fallback = body.path("default-target").asText("");
         Map<TargetId, AetherPatch> patches = new LinkedHashMap<>();
@@ -123,7 +146,7 @@ public final class AetherPatchResource {
                 for (JsonNode object : value.isArray() ? value : List.of(value)) {
                     TargetId target = target(object, fallback);
                     LoadedModel model =
-                            models.computeIfAbsent(target, _ -> model(principal, target, element.getKey(), versions));
+                            models.computeIfAbsent(target, _ -> model(call, target, element.getKey(), versions));
                     AetherPatch patch = patches.computeIfAbsent(target, _ -> new AetherPatch(target, model.id()));
                     SchemaNode node = element(model, element.getKey());
                     if (part.equals("Deletes")) {
@@ -138,8 +161,11 @@ public final class AetherPatchResource {
     }
 
     /** The first element for a target says which version all of them are written for. */
-    private LoadedModel model(Principal principal, TargetId target, String element, Map<TargetId, ModelId> versions) {
-        VisibleTarget own = configurations.present(principal, target);
+    private LoadedModel model(Call<?> call, TargetId target, String element, Map<TargetId, ModelId> versions) {
+        VisibleTarget own = configurations.present(call.principal(), target);
+        if (!RocFeature.shows(call.ctx(), own.model().id())) {
+            throw new Failure.NotFound("the target " + target + " is no enterprise").asException();
+        }
         Predicate<ModelId> named = model -> element.endsWith("-" + model.version());
         Optional<VisibleTarget> other = named.test(own.model().id())
                 ? Optional.empty()

@@ -26,7 +26,7 @@ record RocDialect(RocValues values) implements Dialect {
 
     @Override
     public void write(Context ctx, VisibleTarget visible, Match match, JsonWriter.Options options) throws IOException {
-        if (ctx.attribute(NodeUrls.PREFIX) == null || options.strict()) {
+        if (!RocFeature.isBelowRoot(ctx) || options.strict()) {
             Dialect.super.write(ctx, visible, match, options);
         } else {
             new AetherNumbers(visible.model().id())

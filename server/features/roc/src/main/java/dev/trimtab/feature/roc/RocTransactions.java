@@ -1,9 +1,8 @@
 package dev.trimtab.feature.roc;
 
-import static dev.trimtab.contract.Dtos.each;
-
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.collect.Maps;
 import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.transaction.TransactionResource;
@@ -43,10 +42,14 @@ public record RocTransactions(History history, Backends backends) {
         History.Page page = history.pageWithEdits(call.principal(), HistoryFilter.ALL, before, History.PAGE_MAX);
 
         page.next().ifPresent(next -> ctx.header("Link", "<" + ctx.path() + "?before=" + next + ">; rel=\"next\""));
-        return each(page.entries().reversed(), this::dto);
+        return page.entries().reversed().stream()
+                .map(entry -> dto(ctx, entry))
+                .flatMap(Optional::stream)
+                .toList();
     }
 
-    private AetherTransactionDto dto(History.Entry entry) {
+    /** Returns empty for a transaction that ROC's portal cannot show, since it has changed no enterprise. */
+    private Optional<AetherTransactionDto> dto(Context ctx, History.Entry entry) {
         var transaction = entry.transaction();
         String id = Long.toString(transaction.index());
         ObjectNode meta = Wire.object("key", id, "created", transaction.time(), "updated", transaction.time());
@@ -54,13 +57,17 @@ public record RocTransactions(History history, Backends backends) {
         status(entry, status);
         ObjectNode details = Json.object();
         ArrayNode changes = details.putArray("change");
-        transaction.targets().forEach((target, change) -> {
-            ArrayNode values =
-                    changes.addObject().put("target-name", target.value()).putArray("path-values");
-            // The text of a model can have many megabytes, and ROC has no such target.
-            change.edits().forEach(edit -> add(edit, !target.equals(TargetId.SYSTEM), values));
-        });
-        return new AetherTransactionDto(id, transaction.index(), transaction.principal(), meta, status, details);
+        Maps.filterValues(transaction.targets(), change -> RocFeature.shows(ctx, change.model()))
+                .forEach((target, change) -> {
+                    ArrayNode values = changes.addObject()
+                            .put("target-name", target.value())
+                            .putArray("path-values");
+                    // The text of a model can have many megabytes, and ROC has no such target.
+                    change.edits().forEach(edit -> add(edit, !target.equals(TargetId.SYSTEM), values));
+                });
+        return Optional.of(new AetherTransactionDto(
+                        id, transaction.index(), transaction.principal(), meta, status, details))
+                .filter(_ -> !changes.isEmpty() || !RocFeature.isBelowRoot(ctx));
     }
 
     private static void add(Edit edit, boolean withValue, ArrayNode values) {
@@ -71,7 +78,12 @@ public record RocTransactions(History history, Backends backends) {
             byte[] text = put.json().getBytes(StandardCharsets.UTF_8);
             byte[] value =
                     put.json().startsWith("\"") ? Json.read(text).asText().getBytes(StandardCharsets.UTF_8) : text;
-            json.putObject("value").put("type", "STRING").put("bytes", value);
+            json.putObject("value")
+                    .put("type", "STRING")
+                    .put("bytes", value)
+                    .put("value", new String(value, StandardCharsets.UTF_8));
+        } else { // ROC's portal reads the value of every edit
+            json.putObject("value").put("type", "EMPTY").put("value", "");
         }
     }
 

@@ -3,7 +3,6 @@ package dev.trimtab.feature.sims;
 import com.google.common.collect.Sets;
 import dev.trimtab.api.table.Faults;
 import dev.trimtab.engine.json.Mask;
-import dev.trimtab.engine.tree.RandomNames;
 import dev.trimtab.feature.sims.file.Card;
 import dev.trimtab.feature.sims.file.Field;
 import dev.trimtab.feature.sims.file.SimFile;
@@ -17,6 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +49,7 @@ final class ImportPlan {
 
     private final SiteCards site;
     private final ImportOptions options;
+    private final UnaryOperator<String> names;
     private final Faults faults;
     private final Set<String> notes;
     private final Map<String, Entry> entries = new LinkedHashMap<>();
@@ -58,8 +59,13 @@ final class ImportPlan {
 
     private final Map<String, Integer> lines = new HashMap<>();
 
-    /** Adds to the file's faults and notes. */
-    ImportPlan(SimFile file, SiteCards site, ImportOptions options) {
+    /**
+     * Adds to the file's faults and notes.
+     *
+     * @param names gives the name of a new card that the file does not name, from a text that identifies the card
+     */
+    ImportPlan(SimFile file, SiteCards site, ImportOptions options, UnaryOperator<String> names) {
+        this.names = names;
         this.site = site;
         this.options = options;
         this.faults = file.faults();
@@ -154,7 +160,8 @@ final class ImportPlan {
         if (identities.isEmpty()) {
             return fault(card, "it has neither an IMSI nor an ICCID");
         }
-        return Stream.generate(() -> RandomNames.next("sim"))
+        return Stream.iterate(0, attempt -> attempt + 1)
+                .map(attempt -> names.apply(identities + " " + attempt))
                 .filter(id -> !site.cards().containsKey(id) && !entries.containsKey(id))
                 .findFirst();
     }

@@ -1,6 +1,7 @@
 package dev.trimtab.feature.sims;
 
 import com.google.common.base.Splitter;
+import com.google.common.hash.HashFunction;
 import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.ProblemException;
@@ -22,6 +23,7 @@ import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.tree.RandomNames;
 import dev.trimtab.feature.sims.file.Layout;
 import dev.trimtab.feature.sims.file.SimFile;
 import dev.trimtab.model.PathElement;
@@ -33,9 +35,15 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** {@code POST /api/v1/targets/{target}/sims/import}: the body is a vendor's file, and becomes one transaction. */
-record SimImportResource(ReadService reads, TransactionService transactions, ChangeService changes, ChangeCodec codec) {
+record SimImportResource(
+        ReadService reads,
+        TransactionService transactions,
+        ChangeService changes,
+        ChangeCodec codec,
+        Supplier<HashFunction> keyed) {
 
     /** A header, because URLs end up in logs. */
     private static final int GROUPS_MAX = 32;
@@ -80,7 +88,19 @@ record SimImportResource(ReadService reads, TransactionService transactions, Cha
 
     private void run(Call<?> call, SiteCards site, SimFile file, ImportOptions options, Options write, Layout layout) {
         requireNoFaults(file, site); // the plan would only repeat them
-        var cards = new ImportPlan(file, site, options);
+        // Each user gets other names, so that nobody finds out with a dry run which IMSI another user's card has had.
+        var cards = new ImportPlan(
+                file,
+                site,
+                options,
+                card -> RandomNames.of(
+                        "sim",
+                        keyed.get(),
+                        List.of(
+                                call.principal().subject(),
+                                site.id().value(),
+                                site.path().toString(),
+                                card)));
         var json = new ImportJson(file, cards, new DevicePlan(file, cards, site, options), options);
         requireNoFaults(file, site);
         List<Operation> operations = List.of(

@@ -69,7 +69,12 @@ public record SimsFeature(Kernel kernel, Erasures erasures, BackendService backe
         api.routes()
                 .handle(
                         SimsApi.IMPORT_SIM_CARDS,
-                        new SimImportResource(kernel.reads(), kernel.transactions(), api.changes(), api.codec())::post);
+                        new SimImportResource(
+                                kernel.reads(),
+                                kernel.transactions(),
+                                api.changes(),
+                                api.codec(),
+                                api.fingerprints().keyed())::post);
         var own = new MyDevicesResource(kernel);
         api.routes().answer(SimsApi.LIST_MY_DEVICES, own::list);
         api.routes().answer(SimsApi.REPORT_MY_DEVICE_LOST, own::reportLost);

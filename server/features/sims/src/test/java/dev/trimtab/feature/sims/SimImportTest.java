@@ -270,4 +270,15 @@ final class SimImportTest extends SimsFixture {
     private Answer as(String user, String site, String file) {
         return rest.sendAs(RestFixture.basic(user), "POST", "/api/v1/targets/acme/sims/import?site=" + site, file);
     }
+
+    @Test
+    void cardsWithoutNamesGetThoseOfThePreview() {
+        List<String> previewed = ok(load("&dry-run", FILE)).path("rows").findValuesAsText("sim-id");
+        ok(load("", "IMSI\n001010000009999"));
+
+        ok(load("", FILE));
+
+        assertThat(previewed).hasSize(2);
+        assertThat(ok(rest.get(SITE)).findValuesAsText("sim-id")).containsAll(previewed);
+    }
 }

@@ -1,6 +1,7 @@
 package dev.trimtab.southbound.gnmi;
 
 import dev.trimtab.codec.GnmiPaths;
+import dev.trimtab.codec.GnmiValues;
 import dev.trimtab.core.vendor.DeviceProfile;
 import dev.trimtab.core.vendor.DeviceProfile.ModuleNames;
 import dev.trimtab.engine.schema.Annotations;
@@ -11,6 +12,7 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.proto.gnmi.Encoding;
+import dev.trimtab.proto.gnmi.TypedValue;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -20,21 +22,32 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.opendaylight.yangtools.yang.common.Decimal64;
+import org.opendaylight.yangtools.yang.common.Empty;
 import org.opendaylight.yangtools.yang.common.QName;
 
 /**
  * Converts paths to and from one device's notation.
  *
+ * @param present the profile, which changes when the device turns out to need another
  * @param model the target's present one; empty once the target is removed
  */
-record DevicePaths(TargetId target, DeviceProfile profile, Supplier<Optional<LoadedModel>> model) {
+record DevicePaths(TargetId target, Supplier<DeviceProfile> present, Supplier<Optional<LoadedModel>> model) {
+
+    DevicePaths(TargetId target, DeviceProfile profile, Supplier<Optional<LoadedModel>> model) {
+        this(target, () -> profile, model);
+    }
+
+    DeviceProfile profile() {
+        return present.get();
+    }
 
     /**
      * Returns the prefix of a request, or empty if the device wants no target name. Some devices take an empty prefix for one with a
      * different origin than the paths.
      */
     Optional<dev.trimtab.proto.gnmi.Path> prefix() {
-        String name = Objects.requireNonNullElse(profile.targetName(), target.value());
+        String name = Objects.requireNonNullElse(profile().targetName(), target.value());
         return name.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
@@ -42,24 +55,25 @@ record DevicePaths(TargetId target, DeviceProfile profile, Supplier<Optional<Loa
     }
 
     Encoding encoding() {
-        return Encoding.valueOf(profile.encoding().name());
+        return Encoding.valueOf(profile().encoding().name());
     }
 
     Encoding subscribeEncoding() {
-        return Encoding.valueOf(Objects.requireNonNullElse(profile.subscribeEncoding(), profile.encoding())
+        return Encoding.valueOf(Objects.requireNonNullElse(
+                        profile().subscribeEncoding(), profile().encoding())
                 .name());
     }
 
     /** Returns the paths to ask for. If the device cannot address its root, the root is replaced by the wanted top nodes. */
     List<Path> parts(Path path, Predicate<SchemaNode> wanted) {
-        return profile.lacks(path)
+        return profile().lacks(path)
                 ? top().stream().filter(wanted).map(SchemaNode::path).toList()
                 : List.of(path);
     }
 
     /** Whether an empty answer is worth asking again with the origin {@code openconfig}. */
     boolean mayWantOrigin() {
-        return profile.origin().isEmpty() && !profile.lacksRoot();
+        return profile().origin().isEmpty() && !profile().lacksRoot();
     }
 
     private List<SchemaNode> top() {
@@ -75,7 +89,9 @@ record DevicePaths(TargetId target, DeviceProfile profile, Supplier<Optional<Loa
     }
 
     dev.trimtab.proto.gnmi.Path encode(Path path) {
-        return GnmiPaths.encode(profile.moduleNames() == ModuleNames.NONE ? path : qualified(path), profile.origin());
+        return GnmiPaths.encode(
+                profile().moduleNames() == ModuleNames.NONE ? path : qualified(path),
+                profile().origin());
     }
 
     private Path qualified(Path path) {
@@ -85,7 +101,7 @@ record DevicePaths(TargetId target, DeviceProfile profile, Supplier<Optional<Loa
             SchemaNode node = parent.child(elements.get(i).name());
             if (node != null) {
                 PathElement element = elements.get(i);
-                boolean isRfc7951 = profile.moduleNames() == ModuleNames.RFC7951;
+                boolean isRfc7951 = profile().moduleNames() == ModuleNames.RFC7951;
                 boolean hasModule = i == 0 || (isRfc7951 && !node.module().equals(parent.module()));
                 elements.set(
                         i,
@@ -120,12 +136,25 @@ record DevicePaths(TargetId target, DeviceProfile profile, Supplier<Optional<Loa
                 : leaf.type().canonical(value);
     }
 
+    /** Encodes one value of a leaf or leaf-list as a scalar. */
+    TypedValue scalar(SchemaNode leaf, Object value) {
+        boolean isTyped = value instanceof Boolean || (value instanceof Number && !(value instanceof Decimal64));
+        return isTyped
+                ? GnmiValues.encode(leaf.type().toValue(value))
+                : TypedValue.newBuilder()
+                        .setStringVal(value instanceof Empty ? "" : text(leaf, value))
+                        .build();
+    }
+
     boolean has(DeviceProfile.Habit habit) {
-        return profile.has(habit);
+        return profile().has(habit);
     }
 
     /** Returns the paths that the device can be asked for, in order to read the configuration at some paths. */
     List<Path> readable(List<Path> places) {
+        if (has(DeviceProfile.Habit.READS_ROOT) && !places.isEmpty()) {
+            return List.of(Path.ROOT);
+        }
         return has(DeviceProfile.Habit.FAILS_EMPTY_GETS)
                 ? places.stream()
                         .map(place -> place.isRoot()
@@ -145,7 +174,7 @@ record DevicePaths(TargetId target, DeviceProfile profile, Supplier<Optional<Loa
     Path decode(dev.trimtab.proto.gnmi.Path prefix, dev.trimtab.proto.gnmi.Path path, Path asked) {
         Path told = GnmiPaths.decode(plain(prefix), plain(path));
         if (told.isRoot()
-                || (!profile.lacksRoot()
+                || (!profile().lacksRoot()
                         && schema(Path.of(told.elements().getFirst())).isPresent())) {
             return told;
         }

@@ -53,7 +53,7 @@ record DeviceValues(DevicePaths paths) {
             paths.parts(path, SchemaNode::config).forEach(node -> request.addDelete(paths.encode(node)));
         }
         for (BackendChange.Replacement one : change.replacements()) {
-            List<Written> parts = parts(one.path(), one.json());
+            List<Written> parts = parts(one.path(), one.json(), paths.profile().lacksRoot());
             if (paths.profile().lacks(one.path())) {
                 // Nodes that the value lacks must be deleted too, and so must the other entries of a list.
                 Set<Path> replaced = parts.stream().map(Written::path).collect(Collectors.toSet());
@@ -62,15 +62,16 @@ record DeviceValues(DevicePaths paths) {
             }
             parts.forEach(part -> request.addReplace(update(part)));
         }
+        boolean splits = paths.profile().lacksRoot() || paths.profile().splitsRoot();
         for (BackendChange.Update one : change.updates()) {
-            parts(one.path(), one.json()).forEach(part -> request.addUpdate(update(part)));
+            parts(one.path(), one.json(), splits).forEach(part -> request.addUpdate(update(part)));
         }
         return request;
     }
 
-    /** Returns the values to send. If the device cannot address its root, a value at the root is split into its top nodes and entries. */
-    private List<Written> parts(Path path, byte[] json) {
-        if (!paths.profile().lacks(path)) {
+    /** Returns the values to send. With {@code splitsRoot}, a value at the root is split into its top nodes and entries. */
+    private List<Written> parts(Path path, byte[] json, boolean splitsRoot) {
+        if (!splitsRoot || !path.isRoot()) {
             return List.of(new Written(path, json));
         }
         List<Written> parts = new ArrayList<>();
@@ -95,6 +96,14 @@ record DeviceValues(DevicePaths paths) {
     }
 
     private Update.Builder update(Written written) {
+        if (paths.profile().sendsScalars()
+                && paths.schema(written.path())
+                        .filter(node -> node.kind() == SchemaNode.Kind.LEAF)
+                        .isPresent()) {
+            return Update.newBuilder()
+                    .setPath(paths.encode(written.path()))
+                    .setVal(paths.scalar(schema(written.path()), decode(written).body()));
+        }
         boolean isPlain = paths.profile().encoding() == DeviceProfile.Encoding.JSON;
         byte[] json = isPlain ? withoutModules(written) : written.json();
         if (paths.profile().wrapsValues()) {
@@ -112,10 +121,14 @@ record DeviceValues(DevicePaths paths) {
     }
 
     private byte[] withoutModules(Written written) {
+        SchemaNode schema = PathResolver.resolve(model(), written.path()).schema();
+        return JsonWriter.write(schema, decode(written), WITHOUT_MODULES, Visibility.ALL);
+    }
+
+    private NormalizedNode decode(Written written) {
         LoadedModel model = model();
         Instance at = PathResolver.resolve(model, written.path());
-        NormalizedNode node = TreeEdits.decode(model, at, new String(written.json(), StandardCharsets.UTF_8));
-        return JsonWriter.write(at.schema(), node, WITHOUT_MODULES, Visibility.ALL);
+        return TreeEdits.decode(model, at, new String(written.json(), StandardCharsets.UTF_8));
     }
 
     LoadedModel model() {

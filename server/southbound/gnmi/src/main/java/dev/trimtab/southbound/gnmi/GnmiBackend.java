@@ -24,8 +24,11 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,6 +39,7 @@ final class GnmiBackend implements Backend {
     private final TargetId target;
     private final GnmiConnection connection;
     private final DeviceValues values;
+    private final LearnedProfile learned;
     private final DeviceReader reader;
     private final SetSender sets;
     private final GnmiCapabilities capabilities;
@@ -49,14 +53,15 @@ final class GnmiBackend implements Backend {
     /** Whether a Get of several top nodes has failed. Their answer may be too large or too slow, so each is then read by itself. */
     private volatile boolean readsTopsSingly;
 
-    GnmiBackend(DevicePaths paths, GnmiConnection connection, ConnectionSettings settings) {
+    GnmiBackend(DevicePaths paths, LearnedProfile learned, GnmiConnection connection, ConnectionSettings settings) {
+        this.learned = learned;
         this.target = paths.target();
         this.values = new DeviceValues(paths);
         this.reader = new DeviceReader(connection, values, settings.requestTimeout());
         this.connection = connection;
         this.timeout = settings.requestTimeout();
         this.sets = new SetSender(connection, values, settings);
-        this.capabilities = new GnmiCapabilities(connection, timeout);
+        this.capabilities = new GnmiCapabilities(connection, timeout, learned::recognise);
         this.adapter = new AdapterClient(target, connection, sets, capabilities);
         this.telemetry = settings.telemetry();
         this.isEmbeddedAdapter = settings.adapter() != null;
@@ -126,15 +131,65 @@ final class GnmiBackend implements Backend {
         if (values.paths().has(DeviceProfile.Habit.SETS_LEAVES)) {
             setLeaves(change);
         } else {
-            sets.send(withTerm -> sets.request(change, withTerm));
+            send(change, UnaryOperator.identity());
         }
     }
 
     /** Sends a Set that begins a confirmed commit, or decides on one. */
     void set(BackendChange change, Commit commit) throws BackendRefusedException, BackendUnavailableException {
-        sets.send(withTerm -> sets.request(change, withTerm).toBuilder()
-                .addExtension(Extension.newBuilder().setCommit(commit))
-                .build());
+        send(
+                change,
+                request -> request.toBuilder()
+                        .addExtension(Extension.newBuilder().setCommit(commit))
+                        .build());
+    }
+
+    /** Sends a change. If a device cannot handle the Set, it gets the change once more in plainer forms. */
+    private void send(BackendChange change, UnaryOperator<SetRequest> extended)
+            throws BackendRefusedException, BackendUnavailableException {
+        try {
+            sets.send(withTerm -> extended.apply(sets.request(change, withTerm)));
+        } catch (BackendRefusedException refusal) {
+            List<String> forms = plainerForms(change, refusal);
+            if (forms.isEmpty()) {
+                throw refusal;
+            }
+            try {
+                sets.sendInstead(withTerm -> extended.apply(sets.request(operations(change, forms), change, withTerm)));
+            } catch (BackendRefusedException _) {
+                throw refusal;
+            }
+            learned.learn(forms);
+        }
+    }
+
+    /** Returns the settings that would change a Set which the device has not understood. */
+    private List<String> plainerForms(BackendChange change, BackendRefusedException refusal) {
+        boolean isNotUnderstood = refusal.status().equals("UNIMPLEMENTED")
+                || (refusal.status().equals("INTERNAL")
+                        && !values.paths().has(DeviceProfile.Habit.REFUSES_WITH_INTERNAL));
+        if (!isNotUnderstood
+                || isEmbeddedAdapter
+                || mayForecast()
+                || features().areOfAdapter()
+                || values.paths().model().get().isEmpty()) {
+            return List.of();
+        }
+        SetRequest failed = values.operations(change).build();
+        return Stream.of("scalar-leaves", "split-root")
+                .filter(form -> !operations(change, List.of(form)).build().equals(failed))
+                .toList();
+    }
+
+    private SetRequest.Builder operations(BackendChange change, List<String> forms) {
+        return new DeviceValues(new DevicePaths(
+                        target, learned.with(forms), values.paths().model()))
+                .operations(change);
+    }
+
+    @Override
+    public Map<String, String> learnedSettings() {
+        return learned.settings();
     }
 
     @Override

@@ -17,12 +17,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Asks a backend for its Capabilities once in each session, and keeps the answer. Thread-safe. */
 final class GnmiCapabilities {
     private final GnmiConnection connection;
     private final Duration timeout;
+    private final Consumer<List<Backend.Module>> onModules;
     private final PeerKey peer = new PeerKey();
     private volatile Features features = Features.NONE;
     private volatile AdapterFeatures announced = AdapterFeatures.getDefaultInstance();
@@ -35,7 +37,8 @@ final class GnmiCapabilities {
             List<Backend.Module> modules,
             @Nullable String refusal) {}
 
-    GnmiCapabilities(GnmiConnection connection, Duration timeout) {
+    GnmiCapabilities(GnmiConnection connection, Duration timeout, Consumer<List<Backend.Module>> onModules) {
+        this.onModules = onModules;
         this.connection = connection;
         this.timeout = timeout;
     }
@@ -77,6 +80,7 @@ final class GnmiCapabilities {
         if (known == null || session == 0 || known.session() != session) {
             try {
                 known = new Capabilities(session, askForModules(), null);
+                onModules.accept(known.modules());
             } catch (BackendRefusedException e) {
                 known = new Capabilities(session, List.of(), String.valueOf(e.getMessage()));
             }

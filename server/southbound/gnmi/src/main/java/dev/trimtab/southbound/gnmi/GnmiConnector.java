@@ -64,7 +64,8 @@ public final class GnmiConnector implements Connector {
                 : new InProcessDialer(adapters, target, adapter, reports);
         var connection = new GnmiConnection(dialer, onSession);
         connection.dial();
+        var profile = new LearnedProfile(settings.profile(), onSession);
         return new GnmiBackend(
-                new DevicePaths(target, settings.profile(), () -> models.apply(target)), connection, settings);
+                new DevicePaths(target, profile, () -> models.apply(target)), profile, connection, settings);
     }
 }

@@ -1,6 +1,5 @@
 package dev.trimtab.southbound.gnmi;
 
-import dev.trimtab.codec.GnmiValues;
 import dev.trimtab.core.vendor.DeviceProfile.Habit;
 import dev.trimtab.core.vendor.Vendor;
 import dev.trimtab.engine.schema.Annotations;
@@ -13,7 +12,6 @@ import dev.trimtab.engine.schema.SchemaNode.Kind;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.proto.gnmi.SetRequest;
-import dev.trimtab.proto.gnmi.TypedValue;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.diff.LeafListValues;
 import dev.trimtab.southbound.diff.Nodes;
@@ -24,8 +22,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.opendaylight.yangtools.yang.common.Decimal64;
-import org.opendaylight.yangtools.yang.common.Empty;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /**
@@ -76,10 +72,24 @@ final class LeafOperations {
                 compareEntries(child, old, next, isNew);
             } else if (!next.isEmpty()) {
                 write(old.isEmpty() || isNew ? null : old.getFirst(), next.getFirst());
+            } else if (needsDefault(child)) {
+                Object value = child.type().parse(child.defaults().getFirst());
+                if (isNew || old.isEmpty() || !old.getFirst().node().body().equals(value)) {
+                    update(path, child, value);
+                }
             } else if (!old.isEmpty()) {
                 remove(old.getFirst(), isNew, false);
             }
         }
+    }
+
+    /** Whether the device has to be told the default of a leaf that is not set. */
+    private boolean needsDefault(SchemaNode node) {
+        return node.kind() == Kind.LEAF
+                && !node.defaults().isEmpty()
+                && node.choices().isEmpty()
+                && !hasWhen(node)
+                && node.module().matches(paths.profile().vendor().needsDefaults());
     }
 
     private void compareEntries(SchemaNode list, List<Match> old, List<Match> next, boolean isNew)
@@ -233,13 +243,7 @@ final class LeafOperations {
     }
 
     private void update(Path path, SchemaNode leaf, Object value) throws BackendRefusedException {
-        boolean isTyped = value instanceof Boolean || (value instanceof Number && !(value instanceof Decimal64));
-        TypedValue scalar = isTyped
-                ? GnmiValues.encode(leaf.type().toValue(value))
-                : TypedValue.newBuilder()
-                        .setStringVal(value instanceof Empty ? "" : paths.text(leaf, value))
-                        .build();
-        change.addUpdateBuilder().setPath(encode(path)).setVal(scalar);
+        change.addUpdateBuilder().setPath(encode(path)).setVal(paths.scalar(leaf, value));
     }
 
     /** Refuses an order that the device would show in a read, but would not follow. An order that the device has already is accepted. */

@@ -1,5 +1,8 @@
 package dev.trimtab.southbound.gnmi;
 
+import com.google.common.cache.CacheBuilder;
+import com.google.common.hash.HashCode;
+import com.google.common.hash.Hashing;
 import com.google.protobuf.Timestamp;
 import dev.trimtab.codec.SetExtension;
 import dev.trimtab.core.target.ConnectionSettings;
@@ -26,6 +29,7 @@ import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -39,6 +43,16 @@ final class SetSender {
     /** Matches the descriptions of an INTERNAL that gRPC itself has raised. The device may have carried out the Set then. */
     private static final Pattern OF_TRANSPORT =
             Pattern.compile("RST_STREAM|GOAWAY|HTTP/2|HTTP status|unexpected EOS|end-of-stream|for unary call");
+
+    /** How often a backend answers the same Set with INTERNAL before that counts as its refusal. */
+    private static final int INTERNAL_ANSWERS_MAX = 3;
+
+    /** How often the backend has answered each recent Set with INTERNAL, by the Set's digest. */
+    private final Map<HashCode, Integer> internalAnswers = CacheBuilder.newBuilder()
+            .concurrencyLevel(1)
+            .maximumSize(16)
+            .<HashCode, Integer>build()
+            .asMap();
 
     private final GnmiConnection connection;
     private final DeviceValues values;
@@ -68,6 +82,17 @@ final class SetSender {
 
     boolean takesTerm() {
         return sessionWithoutArbitration != connection.session();
+    }
+
+    /** Sends another form of a Set that the backend has refused. Its first INTERNAL is a refusal. */
+    void sendInstead(Function<Boolean, SetRequest> request)
+            throws BackendRefusedException, BackendUnavailableException {
+        internalAnswers.put(digest(request.apply(takesTerm())), INTERNAL_ANSWERS_MAX);
+        send(request);
+    }
+
+    private static HashCode digest(SetRequest request) {
+        return Hashing.sha256().hashBytes(request.toByteArray());
     }
 
     /** @param request makes the Set with its term, or without */
@@ -131,14 +156,18 @@ final class SetSender {
                 throw new BackendRefusedException(StatusReason.of(e.getStatus()))
                         .withStatus(e.getStatus().getCode().name());
             }
-            if (values.paths().has(DeviceProfile.Habit.REFUSES_WITH_INTERNAL)
-                    && e.getStatus().getCode() == Status.Code.INTERNAL
+            if (e.getStatus().getCode() == Status.Code.INTERNAL
                     && e.getCause() == null
-                    && !OF_TRANSPORT.matcher(reason).find()) {
+                    && !OF_TRANSPORT.matcher(reason).find()
+                    && (values.paths().has(DeviceProfile.Habit.REFUSES_WITH_INTERNAL)
+                            || internalAnswers.merge(digest(request), 1, Integer::sum) >= INTERNAL_ANSWERS_MAX)) {
                 throw new BackendRefusedException(StatusReason.of(e.getStatus()))
                         .withStatus(e.getStatus().getCode().name());
             }
             throw e;
+        }
+        if (!internalAnswers.isEmpty()) {
+            internalAnswers.remove(digest(request));
         }
         int operations = request.getDeleteCount() + request.getReplaceCount() + request.getUpdateCount();
         // OK means that all operations were applied. Some devices do not list them in the answer.

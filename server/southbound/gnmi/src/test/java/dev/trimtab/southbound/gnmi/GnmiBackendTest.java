@@ -11,9 +11,13 @@ import dev.trimtab.connections.proxy.Proxies;
 import dev.trimtab.core.authz.RulePattern;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.vendor.DeviceProfile;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.model.ModelDescription;
+import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
+import dev.trimtab.model.YangSource;
 import dev.trimtab.proto.gnmi.GetRequest;
 import dev.trimtab.proto.gnmi.GetResponse;
 import dev.trimtab.proto.gnmi.Notification;
@@ -42,11 +46,13 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -71,6 +77,7 @@ class GnmiBackendTest {
     /** How many paths of a Get it answers; 0 if it has no Get. It lacks those that name eth9. */
     private volatile int answeredPaths;
 
+    private volatile @Nullable LoadedModel model;
     private Server device;
     private Backend backend;
 
@@ -169,7 +176,7 @@ class GnmiBackendTest {
                 telemetry,
                 null);
         backend = new GnmiConnector(
-                        CredentialSource.NONE, Proxies.NONE, 1 << 20, NoAdapters.HOST, _ -> Optional.empty())
+                        CredentialSource.NONE, Proxies.NONE, 1 << 20, NoAdapters.HOST, _ -> Optional.ofNullable(model))
                 .connect(new TargetId("leaf"), settings, () -> {});
         await().until(() -> backend.session() > 0);
     }
@@ -389,5 +396,101 @@ class GnmiBackendTest {
         subscribes = false;
 
         assertThatExceptionOfType(BackendRefusedException.class).isThrownBy(() -> backend.read(PORT));
+    }
+
+    private static BackendChange update(String path, String json) {
+        return new BackendChange(
+                1,
+                List.of(),
+                List.of(),
+                List.of(new BackendChange.Update(Path.parse(path), json.getBytes(StandardCharsets.UTF_8))));
+    }
+
+    private void useModelOfLamps() {
+        model = LoadedModel.load(new ModelDescription(
+                new ModelId("lamp", "1.0.0"),
+                "Lamp",
+                List.of(new YangSource(
+                        "lamp.yang",
+                        "module lamp { namespace urn:l; prefix l; list lamp { key id; leaf id { type string; } leaf watts { type uint64; } } }",
+                        true))));
+    }
+
+    private void assertOutages(int count, BackendChange change) {
+        for (int i = 0; i < count; i++) {
+            assertThatExceptionOfType(BackendUnavailableException.class).isThrownBy(() -> backend.set(change));
+        }
+    }
+
+    @Test
+    void thirdInternalForTheSameSetIsARefusal() {
+        useModelOfLamps();
+        judge = _ -> Status.INTERNAL.withDescription("it breaks");
+        assertOutages(2, update("/lamp[id=a]/watts", "\"1\""));
+        assertOutages(2, update("/lamp[id=a]/watts", "\"2\""));
+
+        assertThatExceptionOfType(BackendRefusedException.class)
+                .isThrownBy(() -> backend.set(update("/lamp[id=a]/watts", "\"1\"")))
+                .withMessageContaining("it breaks");
+        assertThat(backend.learnedSettings()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "UNAVAILABLE, away",
+        "RESOURCE_EXHAUSTED, slow down",
+        "DEADLINE_EXCEEDED, late",
+        "INTERNAL, unexpected EOS"
+    })
+    void outageStaysAnOutageAndChangesNoRequest(Status.Code code, String text) {
+        useModelOfLamps();
+        judge = _ -> code.toStatus().withDescription(text);
+
+        assertOutages(5, update("/lamp[id=a]/watts", "\"1\""));
+
+        assertThat(sets).hasSize(5).containsOnly(sets.getFirst());
+    }
+
+    @Test
+    void deviceThatRecoversFromInternalKeepsItsRequests() throws Exception {
+        useModelOfLamps();
+        BackendChange change = update("/lamp[id=a]/watts", "\"1\"");
+        for (int round = 0; round < 2; round++) {
+            judge = _ -> Status.INTERNAL;
+            assertOutages(2, change);
+            judge = _ -> Status.OK;
+            backend.set(change);
+        }
+
+        assertThat(sets).hasSize(6).containsOnly(sets.getFirst());
+    }
+
+    @Test
+    void leafBecomesAScalarAfterTheDeviceHasFailedItsJson() throws Exception {
+        useModelOfLamps();
+        judge = set -> set.getUpdate(0).getVal().hasUintVal() ? Status.OK : Status.INTERNAL;
+        assertOutages(2, update("/lamp[id=a]/watts", "\"1\""));
+        backend.set(update("/lamp[id=a]/watts", "\"1\""));
+        sets.clear();
+
+        backend.set(update("/lamp[id=a]/watts", "\"2\""));
+
+        assertThat(sets)
+                .singleElement()
+                .satisfies(set ->
+                        assertThat(set.getUpdate(0).getVal().getUintVal()).isEqualTo(2));
+        assertThat(backend.learnedSettings()).isEqualTo(Map.of("scalar-leaves", "true"));
+    }
+
+    @Test
+    void rootIsSplitAfterTheDeviceHasFailedItsUpdate() throws Exception {
+        useModelOfLamps();
+        judge = set -> set.getUpdate(0).getPath().getElemCount() == 0 ? Status.UNIMPLEMENTED : Status.OK;
+
+        backend.set(update("/", "{\"lamp:lamp\": [{\"id\": \"a\"}, {\"id\": \"b\"}]}"));
+
+        assertThat(sets.getLast().getUpdateCount()).isEqualTo(2);
+        assertThat(backend.learnedSettings()).isEqualTo(Map.of("split-root", "true"));
+        assertThat(backend.arbitrates()).isTrue();
     }
 }
