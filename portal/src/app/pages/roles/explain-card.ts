@@ -12,6 +12,7 @@ const WORDS: Record<Action, string> = {
   subscribe: 'Follow it with gNMI',
   call: 'Call its actions',
   rollback: 'Undo changes',
+  'take-over': 'Take over what others have made at its systems',
   admin: 'Have it in a backup, which needs this on every target',
   audit: 'See who did what',
 };

@@ -53,7 +53,11 @@ record Commits(TransactionService transactions, ChangeRequests requests, ImportF
     private static Answer answer(Change change, Resolved resolved, CommitResult result, Answer.Trial trial) {
         CommitResult whole = resolved.effects().isEmpty()
                 ? result
-                : result.withEffects(Stream.concat(result.effects().stream(), resolved.effects().stream())
+                : result.withEffects(Stream.concat(
+                                result.effects().stream()
+                                        .filter(one -> resolved.effects().stream()
+                                                .noneMatch(own -> own.kind() == one.kind() && own.path().equals(one.path()))),
+                                resolved.effects().stream())
                         .toList());
         return new Answer(change, whole, resolved.remarks(), trial, null, null);
     }

@@ -2,6 +2,7 @@ package dev.trimtab.changes;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.trimtab.core.command.DestructiveEffect;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import dev.trimtab.core.authz.Action;
@@ -109,8 +110,20 @@ public record ImportFirst(PriorImports imports, TransactionService transactions,
         first.targets()
                 .forEach((target, imported) -> changes.put(
                         target, after(request, target, imported, whole.targets().get(target))));
+        // The difference of both together lacks what the change deletes of the import.
+        List<DestructiveEffect> effects = new ArrayList<>(whole.effects());
+        effects.removeIf(one -> one.isReversible() && first.targets().containsKey(one.target()));
+        first.targets().forEach((target, imported) -> {
+            TargetSnapshot before = Nodes.written(present(request, target), imported.edits());
+            TargetChange net = whole.targets().get(target);
+            TargetSnapshot after = Nodes.written(present(request, target), net == null ? List.of() : net.edits());
+            transactions.previews().between(request.principal(), before, after).stream()
+                    .filter(DestructiveEffect::isReversible)
+                    .forEach(effects::add);
+        });
         return new Tried(
                 whole.withTargets(changes)
+                        .withEffects(effects)
                         .withNotices(whole.notices()
                                 .withBroken(Map.of())
                                 .withWarning(sentence(all, consequence) + enforcement(all))),

@@ -32,7 +32,7 @@ record Resolved(
         return written == null ? command.operations() : written.all();
     }
 
-    /** The effects on accounts that a way back has, which need consent. */
+    /** The effects that only a way back has, such as those on accounts. */
     List<DestructiveEffect> effects() {
         return back == null ? List.of() : back.effects();
     }

@@ -169,15 +169,35 @@ record WayBack(Kernel kernel, PastService past, DeviceViews devices) {
                 Lineage.importFrom(device.id().name()),
                 restore.imported(),
                 ManagementPolicy.of(device.connection()).correctsDrift());
+        List<DestructiveEffect> effects = new ArrayList<>(restore.effects());
+        Set<DestructiveEffect> reversible = reversible(effects, present);
+        if (!source.equals(target) && answers(ofSource)) {
+            effects.add(new DestructiveEffect(
+                    target,
+                    device.id().name(),
+                    "",
+                    DestructiveEffect.Kind.INTERRUPT,
+                    Path.ROOT,
+                    "gives " + target + " the configuration and the addresses of " + source
+                            + ", which still answers. Check that " + source + " is the device to be replaced"));
+        }
         return new ToVersion(
                 present,
                 first.operations().isEmpty() ? List.of() : List.of(first),
                 restore.edits(),
-                restore.effects(),
-                reversible(restore.effects(), present),
+                effects,
+                reversible,
                 warnings,
                 (source.equals(target) ? "back to the version of " : "replaces " + source + ", with its version of ")
                         + then.time().truncatedTo(ChronoUnit.SECONDS));
+    }
+
+    private boolean answers(TargetSnapshot configuration) {
+        return devices.backends()
+                .archived(configuration.target())
+                .flatMap(BackendController::drivers)
+                .filter(drivers -> drivers.answers(configuration))
+                .isPresent();
     }
 
     /** An undo gives an account back as it is now, unless the device hides a part of it or shows only a hash. */

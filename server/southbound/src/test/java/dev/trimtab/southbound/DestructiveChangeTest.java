@@ -165,14 +165,28 @@ class DestructiveChangeTest {
     }
 
     @Test
-    void effectAtAHiddenPlaceIsToldWithoutItsName() {
-        CommitResult result = server.service().commit(new Command(BLIND, List.of(DELETE_PEN)).allowing(DELETE));
+    void effectAtAHiddenPlaceNeedsOnlyTheConsentOfItsOwner() {
+        server.commit(update(TargetId.SYSTEM, "/system/targets/target[name=shop]/allow-hidden-effects", "[\"delete\"]"));
 
-        assertThat(result.effects())
+        CommitResult result = server.service().commit(new Command(BLIND, List.of(DELETE_PEN)));
+
+        assertThat(result.effects()).isEmpty();
+        assertThat(result.notices().warnings())
                 .singleElement()
                 .asString()
-                .contains("may not read")
+                .contains("delete at a place that you may not read")
                 .doesNotContain("pen", "till");
+        awaitApplied(2);
+    }
+
+    @Test
+    void consentToAHiddenPlaceIsNotBoundLater() {
+        backend().connect(0);
+        await().until(() -> state("sync").equals("\"unreachable\""));
+        server.service().commit(new Command(BLIND, List.of(DELETE_PEN)).allowing(DELETE));
+        backend().connect(2);
+
+        await().until(() -> state("last-error").contains("held back"));
     }
 
     @Test
@@ -191,9 +205,9 @@ class DestructiveChangeTest {
     }
 
     @Test
-    void refusalTellsNoHiddenPlaceButTheKindToAllow() {
-        assertThatThrownBy(() -> server.service().commit(new Command(BLIND, List.of(DELETE_PEN))))
-                .hasMessageContaining("may not read (delete)")
+    void refusalTellsNoHiddenPlaceButTheKindThatItsOwnerHasToAllow() {
+        assertThatThrownBy(() -> server.service().commit(new Command(BLIND, List.of(DELETE_PEN)).allowing(DELETE)))
+                .hasMessageContainingAll("may not read", "allow-hidden-effects' --add delete")
                 .hasMessageNotContainingAny("pen", "till");
     }
 

@@ -511,7 +511,7 @@ public final class FakeBackend implements Backend {
     /** Each deletion is destructive. */
     @Override
     public Optional<List<SystemEffect>> effects(
-            String base, BackendChange toBefore, BackendChange change, boolean isUndo) {
+            String base, BackendChange toBefore, BackendChange change, boolean isUndo, Scope scope) {
         return Optional.of(change.deletes().stream()
                 .map(path -> new SystemEffect("till", DestructiveEffect.Kind.DELETE, path, "deletes " + path))
                 .toList());

@@ -138,6 +138,9 @@ final class AdapterService extends gNMIGrpc.gNMIImplBase {
                 .setDefersEffects(targets.effectAnalyzer()
                         .filter(EffectAnalyzer::defersEffects)
                         .isPresent())
+                .setDecidesTakeOvers(targets.effectAnalyzer()
+                        .filter(EffectAnalyzer::decidesTakeOvers)
+                        .isPresent())
                 .addAllActionPaths(targets.actionPaths())
                 .setDeliveries(targets.reportsDeliveries())
                 .setPreview(true);

@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.kit;
 
+import java.util.Set;
 import dev.trimtab.codec.SetExtension;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
@@ -163,7 +164,8 @@ final class AdapterTarget {
                 marks.getRevision(),
                 marks.getDeletedList().stream().map(Path::parse).collect(Collectors.toSet()),
                 marks.getReportsDrift(),
-                marks.getUndoesImport());
+                marks.getUndoesImport(),
+                Set.copyOf(marks.getTakesOverList()));
     }
 
     private static ChangeMarks marks(SetRequest request) {

@@ -1,5 +1,7 @@
 package dev.trimtab.adapter.kit;
 
+import java.util.stream.Collectors;
+import java.util.List;
 import dev.trimtab.model.Path;
 import java.util.Optional;
 import java.util.Set;
@@ -15,6 +17,7 @@ import java.util.Set;
  * @param deleted with an undo, the nodes that other transactions have deleted on the way. Their objects are deleted
  * @param reportsDrift whether drift is corrected only after {@link Backend#prepareCorrection} from now on
  * @param undoesImport whether it only takes back an import. Objects are then left as they are, whoever has made them
+ * @param takesOver the {@linkplain DestructiveEffect#objects objects} of others that somebody has allowed it to take over
  */
 public record ChangeInfo(
         Optional<TransactionInfo> transaction,
@@ -23,7 +26,8 @@ public record ChangeInfo(
         long revision,
         Set<Path> deleted,
         boolean reportsDrift,
-        boolean undoesImport) {
+        boolean undoesImport,
+        Set<String> takesOver) {
     /** A change of which nothing is known. */
     public static final ChangeInfo NONE = new ChangeInfo(Optional.empty(), false, false);
 
@@ -35,6 +39,28 @@ public record ChangeInfo(
     /** A change of a target whose drift is corrected. */
     public ChangeInfo(Optional<TransactionInfo> transaction, boolean isUndo, boolean isUnconfirmed, long revision) {
         this(transaction, isUndo, isUnconfirmed, revision, Set.of(), false, false);
+    }
+
+    /** A change that may take nothing over. */
+    public ChangeInfo(
+            Optional<TransactionInfo> transaction,
+            boolean isUndo,
+            boolean isUnconfirmed,
+            long revision,
+            Set<Path> deleted,
+            boolean reportsDrift,
+            boolean undoesImport) {
+        this(transaction, isUndo, isUnconfirmed, revision, deleted, reportsDrift, undoesImport, Set.of());
+    }
+
+    /** Returns this change with consent to the take-overs among some effects. */
+    public ChangeInfo takingOver(List<DestructiveEffect> effects) {
+        Set<String> objects = effects.stream()
+                .filter(one -> one.kind() == DestructiveEffect.Kind.TAKE_OVER
+                        || one.kind() == DestructiveEffect.Kind.UNKNOWN)
+                .flatMap(one -> one.objects().stream())
+                .collect(Collectors.toSet());
+        return new ChangeInfo(transaction, isUndo, isUnconfirmed, revision, deleted, reportsDrift, undoesImport, objects);
     }
 
     /** Whether an undo is why the objects of a node have left the configuration, if they have. */

@@ -1,5 +1,10 @@
 package dev.trimtab.adapter.kit;
 
+import com.google.common.base.Ascii;
+import java.util.stream.Collectors;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import dev.trimtab.model.Path;
 import com.google.protobuf.ByteString;
 import dev.trimtab.codec.SetExtension;
 import dev.trimtab.model.TargetId;
@@ -47,7 +52,12 @@ final class EffectAnswers {
     GetResponse effects(EffectsRequest request, EffectAnalyzer analyzer) {
         return answer(request, (before, after) -> {
             var answer = EffectsResponse.newBuilder();
-            add(analyzer.effects(target, configuration(before), configuration(after), request.getUndo()), answer);
+            EffectAnalyzer.Scope scope = switch (request.getScope()) {
+                case SCOPE_UNSPECIFIED -> EffectAnalyzer.Scope.CHANGE;
+                case SCOPE_CORRECTION -> EffectAnalyzer.Scope.CORRECTION;
+                case SCOPE_MIGRATION, UNRECOGNIZED -> EffectAnalyzer.Scope.MIGRATION;
+            };
+            add(analyzer.effects(target, configuration(before), configuration(after), request.getUndo(), scope), answer);
             return response(answer);
         });
     }
@@ -92,24 +102,42 @@ final class EffectAnswers {
         return writer.write(snapshot.readNode(YangInstanceIdentifier.of()).orElse(null));
     }
 
+    /** The effects beyond the limit become one of each kind, which has all of their objects. */
     private static void add(List<DestructiveEffect> effects, EffectsResponse.Builder answer) {
-        for (DestructiveEffect effect : effects.subList(0, Math.min(effects.size(), EFFECTS_MAX))) {
-            String text = effect.text();
-            answer.addEffectsBuilder()
-                    .setSystem(effect.system())
-                    .setKind(word(effect))
-                    .setPath(effect.path().toString())
-                    .setText(text.length() > CHARACTERS_MAX ? text.substring(0, CHARACTERS_MAX) + "..." : text);
-        }
-        if (effects.size() > EFFECTS_MAX) {
-            answer.addEffectsBuilder()
-                    .setKind(word(effects.getLast()))
-                    .setPath("/")
-                    .setText("has " + (effects.size() - EFFECTS_MAX) + " more such effects");
-        }
+        int listed = Math.min(effects.size(), EFFECTS_MAX);
+        effects.subList(0, listed).forEach(effect -> add(effect, answer));
+        effects.subList(listed, effects.size()).stream()
+                .collect(Collectors.groupingBy(DestructiveEffect::kind, TreeMap::new, Collectors.toList()))
+                .forEach((kind, more) -> add(
+                        new DestructiveEffect(
+                                "",
+                                kind,
+                                around(more),
+                                "has " + more.size() + " more such effects",
+                                more.stream().flatMap(EffectAnswers::objects).toList()),
+                        answer));
     }
 
-    private static String word(DestructiveEffect effect) {
-        return effect.kind().name().toLowerCase(Locale.ROOT).replace('_', '-');
+    private static void add(DestructiveEffect effect, EffectsResponse.Builder answer) {
+        answer.addEffectsBuilder()
+                .setSystem(effect.system())
+                .setKind(effect.kind().name().toLowerCase(Locale.ROOT).replace('_', '-'))
+                .setPath(effect.path().toString())
+                .setText(Ascii.truncate(effect.text(), CHARACTERS_MAX, "..."))
+                .addAllObjects(objects(effect).toList());
+    }
+
+    private static Stream<String> objects(DestructiveEffect effect) {
+        return effect.objects().isEmpty() ? Stream.of(effect.system() + " " + effect.path()) : effect.objects().stream();
+    }
+
+    private static Path around(List<DestructiveEffect> effects) {
+        Path around = effects.getFirst().path();
+        for (DestructiveEffect effect : effects) {
+            while (!around.contains(effect.path())) {
+                around = around.parent();
+            }
+        }
+        return around;
     }
 }

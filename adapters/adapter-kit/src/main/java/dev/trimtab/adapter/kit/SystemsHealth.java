@@ -146,6 +146,12 @@ public final class SystemsHealth {
         answering.put(system, owner.stream().toList());
     }
 
+    /** Whether the last call to one of a target's systems has found it unreachable. */
+    public synchronized boolean isUnreachable(TargetId target, URI system) {
+        Health health = targets.getOrDefault(target, Collections.emptySortedMap()).get(system);
+        return health != null && health.status() == SystemStatus.UNREACHABLE;
+    }
+
     /** Whether a system is one of a target's. */
     public synchronized boolean concerns(TargetId target, URI system) {
         return targets.getOrDefault(target, Collections.emptySortedMap()).containsKey(system);

@@ -171,6 +171,12 @@ public final class GitClient implements SystemClient {
         return List.of(FILE, PART);
     }
 
+    /** The repository's history keeps what a commit overwrites. */
+    @Override
+    public boolean decidesTakeOvers() {
+        return true;
+    }
+
     /** The repository's history keeps what a commit deletes. */
     @Override
     public boolean hasDestructiveEffects() {

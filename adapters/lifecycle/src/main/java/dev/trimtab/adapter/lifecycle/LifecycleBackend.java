@@ -61,6 +61,11 @@ final class LifecycleBackend implements Backend {
             }
 
             @Override
+            public boolean decidesTakeOvers() {
+                return true;
+            }
+
+            @Override
             public boolean defersEffects() {
                 return true;
             }

@@ -45,7 +45,11 @@ final class ReleaseEffects {
     List<DestructiveEffect> all() {
         return found.stream()
                 .map(one -> new DestructiveEffect(
-                        "cluster:" + one.cluster(), one.kind(), Planner.path("cluster", one.cluster()), one.text()))
+                        "cluster:" + one.cluster(),
+                        one.kind(),
+                        Planner.path("cluster", one.cluster()),
+                        one.text(),
+                        List.of(one.cluster() + " " + one.id())))
                 .toList();
     }
 

@@ -15,13 +15,17 @@ import java.util.stream.Collectors;
 final class Deletions {
     private Deletions() {}
 
-    /** A device stands for its ports. */
-    static List<DestructiveEffect> effects(List<ObjectChange> changes) {
-        List<Deleted> deleted = changes.stream()
+    static List<Deleted> of(List<ObjectChange> changes) {
+        return changes.stream()
                 .filter(Deleted.class::isInstance)
                 .map(Deleted.class::cast)
                 .filter(one -> !isOfOthers(Kind.of(one.before().key()), one.ownership()))
                 .toList();
+    }
+
+    /** A device stands for its ports. */
+    static List<DestructiveEffect> effects(List<ObjectChange> changes) {
+        List<Deleted> deleted = of(changes);
         Set<ObjectKey> keys = deleted.stream().map(one -> one.before().key()).collect(Collectors.toSet());
         return deleted.stream()
                 .filter(one -> !isPortOf(keys, one.before().key()))

@@ -61,6 +61,12 @@ final class NetBoxClient implements SystemClient {
         return Stream.of(Kind.values()).map(Kind::objectKind).toList();
     }
 
+    /** It writes only what has its tag, or what an import has handed over. */
+    @Override
+    public boolean decidesTakeOvers() {
+        return true;
+    }
+
     @Override
     public void attach(ClientContext attached) {
         context = attached;
@@ -78,6 +84,11 @@ final class NetBoxClient implements SystemClient {
     @Override
     public boolean movesInPlace(ObjectKind kind) {
         return Kind.of(kind).movesInPlace();
+    }
+
+    @Override
+    public List<ObjectChange.Deleted> deletions(List<ObjectChange> changes) {
+        return Deletions.of(changes);
     }
 
     @Override

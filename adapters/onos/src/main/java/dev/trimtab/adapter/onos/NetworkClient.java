@@ -40,6 +40,12 @@ final class NetworkClient implements SystemClient {
         return NetworkKey.kinds();
     }
 
+    /** The configuration of a fabric is moved to it by writing that configuration. */
+    @Override
+    public boolean decidesTakeOvers() {
+        return true;
+    }
+
     /** A deletion leaves the members and the routes of others. */
     @Override
     public boolean hasDestructiveEffects() {

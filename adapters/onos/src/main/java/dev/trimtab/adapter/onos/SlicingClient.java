@@ -42,6 +42,18 @@ final class SlicingClient implements SystemClient {
         return List.of(Slicing.KIND);
     }
 
+    /** It refuses a fabric whose slices another target has. */
+    @Override
+    public boolean decidesTakeOvers() {
+        return true;
+    }
+
+    /** The model has all of it. */
+    @Override
+    public boolean isRestorable(ObjectKind kind) {
+        return true;
+    }
+
     private Fabric fabric(ObjectKey key) {
         return new Fabric(onos, key.endpoint());
     }

@@ -26,16 +26,23 @@ record ChangeEffects(TargetId target, Owners owners, List<ObjectChange> changes)
     private static final String CAPPED =
             "A group's mbr is above open5gs/subscriber-mbr, which limits all sessions of a device together.";
 
+    /** The subscribers whose documents are deleted. */
+    List<ObjectChange.Deleted> deletions() {
+        Set<ObjectKey> relocated = relocated();
+        return changes.stream()
+                .filter(change -> change instanceof ObjectChange.Deleted(WantedObject before, Ownership _)
+                        && Open5gsClient.isSubscriber(before)
+                        && !relocated.contains(before.key())
+                        && !owners.isOfOthers(target, before.system(), before.key().name()))
+                .map(ObjectChange.Deleted.class::cast)
+                .toList();
+    }
+
     List<DestructiveEffect> destructive() {
         List<DestructiveEffect> effects = new ArrayList<>();
-        Set<ObjectKey> relocated = relocated();
+        deletions().forEach(one -> effects.add(effect(one.before(), "deletes the subscriber %s")));
         for (ObjectChange change : changes) {
-            if (change instanceof ObjectChange.Deleted(WantedObject before, Ownership _)
-                    && Open5gsClient.isSubscriber(before)
-                    && !relocated.contains(before.key())
-                    && !owners.isOfOthers(target, before.system(), before.key().name())) {
-                effects.add(effect(before, "deletes the subscriber %s"));
-            } else if (change instanceof ObjectChange.Updated(WantedObject before, WantedObject after)
+            if (change instanceof ObjectChange.Updated(WantedObject before, WantedObject after)
                     && Subscriber.of(after.body()).sessions().size()
                             < Subscriber.of(before.body()).sessions().size()) {
                 effects.add(effect(before, "deletes a session of the subscriber %s"));

@@ -106,6 +106,12 @@ final class Open5gsClient implements SharedClient {
         return KINDS;
     }
 
+    /** It takes a subscriber over only with the same keys, or by an import. */
+    @Override
+    public boolean decidesTakeOvers() {
+        return true;
+    }
+
     @Override
     public Optional<Inspector> inspector() {
         return Optional.of(inspector);

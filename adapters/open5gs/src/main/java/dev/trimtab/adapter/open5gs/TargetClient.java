@@ -134,6 +134,12 @@ final class TargetClient implements SystemClient {
         return Open5gsClient.KINDS;
     }
 
+    /** As the shared client does. */
+    @Override
+    public boolean decidesTakeOvers() {
+        return true;
+    }
+
     @Override
     public void configure(ConfigNode configuration) throws BackendException {
         connections.configure(configuration);
@@ -317,6 +323,11 @@ final class TargetClient implements SystemClient {
         Map<String, Subscriber> cards = added.stream()
                 .collect(Collectors.toMap(object -> object.key().name(), object -> Subscriber.of(object.body())));
         return change.undoesImport() ? cards.keySet() : new Deletions(connections.database(endpoint)).byOthers(cards);
+    }
+
+    @Override
+    public List<ObjectChange.Deleted> deletions(List<ObjectChange> changes) {
+        return new ChangeEffects(target, shared.owners(), changes).deletions();
     }
 
     @Override

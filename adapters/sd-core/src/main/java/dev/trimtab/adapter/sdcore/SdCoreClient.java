@@ -120,6 +120,18 @@ final class SdCoreClient implements SystemClient {
         return Kinds.ALL;
     }
 
+    /** A team moves its slices and groups here by configuring them under their names. */
+    @Override
+    public boolean decidesTakeOvers() {
+        return true;
+    }
+
+    /** With its keys, the core deletes the sequence numbers of a card. */
+    @Override
+    public boolean isRestorable(ObjectKind kind) {
+        return !kind.equals(Kinds.SIM_KEYS);
+    }
+
     @Override
     public void check(URI endpoint, List<WantedObject> puts, List<ObjectKey> deletes) throws BackendException {
         new CoreCheck(objects, endpoint, puts, deletes).run();

@@ -45,7 +45,7 @@ final class PolicyQuestion {
         json.writeStringField("subject", principal.subject());
         write(json, "groups", groups);
         json.writeEndObject();
-        json.writeStringField("action", action.name().toLowerCase(Locale.ROOT));
+        json.writeStringField("action", action.name().toLowerCase(Locale.ROOT).replace('_', '-'));
         json.writeStringField("target", target.value());
         List<AccessRules.Binding> bindings = rules.bindingsOf(principal);
         if (!bindings.isEmpty()) {

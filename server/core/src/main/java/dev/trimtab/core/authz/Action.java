@@ -14,5 +14,7 @@ public enum Action {
     /** Call YANG actions and RPCs; asked about the path of the action, such as {@code /site[site-id=a]/restart}. */
     CALL,
     /** Have writes become proposals, which somebody with {@link #WRITE} commits. See {@link Authorizer#effective}. */
-    PROPOSE
+    PROPOSE,
+    /** Take over or import the objects that somebody else has made at an adapter's systems. */
+    TAKE_OVER
 }

@@ -176,17 +176,19 @@ public record Candidate(
     }
 
     public Map<TargetId, TargetChange> changes() {
-        return changes(Set.of());
+        return changes(Map.of());
     }
 
-    /** Returns its changes, of which delivery has to examine those of some targets. */
-    public Map<TargetId, TargetChange> changes(Set<TargetId> unexamined) {
+    /** Returns its changes, with the lineages that an {@link Examination} has given to some. */
+    public Map<TargetId, TargetChange> changes(Map<TargetId, Lineage> examined) {
         Command command = pending.command();
         Map<TargetId, TargetChange> changes = new LinkedHashMap<>();
         parts.forEach((target, part) -> changes.put(
                 target,
                 part.change()
-                        .with(command.lineageAt(target).with(command.terms().consent(), unexamined.contains(target)))));
+                        .with(examined.containsKey(target)
+                                ? examined.get(target)
+                                : command.lineageAt(target).with(command.terms().consent(), false))));
         return changes;
     }
 

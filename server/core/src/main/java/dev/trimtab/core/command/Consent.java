@@ -81,6 +81,15 @@ public record Consent(Set<Kind> kinds) {
         return other.isNone() ? this : new Consent(Sets.union(kinds, other.kinds));
     }
 
+    /** Returns the kinds that both allow. */
+    public Consent within(Consent other) {
+        return new Consent(Sets.intersection(kinds, other.kinds));
+    }
+
+    public Consent without(Consent other) {
+        return new Consent(Sets.difference(kinds, other.kinds));
+    }
+
     public List<String> words() {
         return kinds.stream().map(Kind::toString).toList();
     }

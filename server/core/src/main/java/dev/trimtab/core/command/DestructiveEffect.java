@@ -1,5 +1,6 @@
 package dev.trimtab.core.command;
 
+import java.util.List;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.util.Locale;
@@ -10,8 +11,23 @@ import java.util.Locale;
  * @param system empty where the backend as a whole is meant
  * @param path the configured node that it concerns; the text is for those who may read all of it
  * @param text one line for people
+ * @param objects name what it harms, for {@link NamedObjects}; never shown
+ * @param isReversible whether an undo repairs it, so that it needs consent only for its size or its urgency
  */
-public record DestructiveEffect(TargetId target, String backend, String system, Kind kind, Path path, String text) {
+public record DestructiveEffect(
+        TargetId target,
+        String backend,
+        String system,
+        Kind kind,
+        Path path,
+        String text,
+        List<String> objects,
+        boolean isReversible) {
+    /** Creates an effect that no delivery has to recognise. */
+    public DestructiveEffect(TargetId target, String backend, String system, Kind kind, Path path, String text) {
+        this(target, backend, system, kind, path, text, List.of(), false);
+    }
+
     /** The kind of effect. */
     public enum Kind {
         UNINSTALL,
@@ -44,6 +60,6 @@ public record DestructiveEffect(TargetId target, String backend, String system, 
 
     /** The same with another text. */
     public DestructiveEffect saying(String other) {
-        return new DestructiveEffect(target, backend, system, kind, path, other);
+        return new DestructiveEffect(target, backend, system, kind, path, other, objects, isReversible);
     }
 }

@@ -21,9 +21,10 @@ import org.jspecify.annotations.Nullable;
  * @param importedFrom the backend that the values were read from, also for the undo of that; empty if unknown, and null for other changes
  * @param merged the leaf-lists in which it only adds and removes values, so that a device keeps its other ones. Source: ADR 153
  * @param consent the destructive effects that its request has allowed
+ * @param named the objects of those effects; none if they were not known at its commit, or if it has no effects at an adapter
  */
 public record Lineage(
-        @Nullable Undo undo, @Nullable String importedFrom, Set<Mark> marks, Set<Path> merged, Consent consent) {
+        @Nullable Undo undo, @Nullable String importedFrom, Set<Mark> marks, Set<Path> merged, Consent consent, NamedObjects named) {
     public static final Lineage NONE = of(null, null);
     public static final Lineage UNDO = of(new Undo(Revision.NONE, null), null);
 
@@ -46,7 +47,11 @@ public record Lineage(
         /** Nobody has asked for such an undo, so it must not open a trunk. */
         AUTOMATIC("automatic"),
         /** No adapter has named its effects before the commit, so delivery has to ask. Source: ADR 168. */
-        UNEXAMINED("unexamined");
+        UNEXAMINED("unexamined"),
+        /** Its source needs no consent, so delivery allows the effects that are its own. Source: ADR 239. */
+        EXEMPT("exempt"),
+        /** Its author has the right to take objects over. */
+        ENTITLED("entitled");
 
         private final String word;
 
@@ -60,7 +65,7 @@ public record Lineage(
     }
 
     private static Lineage of(@Nullable Undo undo, @Nullable String importedFrom) {
-        return new Lineage(undo, importedFrom, Set.of(), Set.of(), Consent.NONE);
+        return new Lineage(undo, importedFrom, Set.of(), Set.of(), Consent.NONE, NamedObjects.NONE);
     }
 
     public static Lineage backTo(Revision revision) {
@@ -110,20 +115,24 @@ public record Lineage(
     public Lineage merging(Set<Path> lists) {
         return merged.containsAll(lists)
                 ? this
-                : new Lineage(undo, importedFrom, marks, Set.copyOf(Sets.union(merged, lists)), consent);
+                : new Lineage(undo, importedFrom, marks, Set.copyOf(Sets.union(merged, lists)), consent, named);
     }
 
     /** Returns this lineage as it is stored with a transaction. */
     public Lineage with(Consent given, boolean unexamined) {
-        return (given.equals(consent) ? this : new Lineage(undo, importedFrom, marks, merged, given))
+        return (given.equals(consent) ? this : new Lineage(undo, importedFrom, marks, merged, given, named))
                 .with(Mark.UNEXAMINED, unexamined);
     }
 
-    private Lineage with(Mark mark, boolean holds) {
+    public Lineage naming(NamedObjects objects) {
+        return objects.equals(named) ? this : new Lineage(undo, importedFrom, marks, merged, consent, objects);
+    }
+
+    public Lineage with(Mark mark, boolean holds) {
         if (is(mark) == holds) {
             return this;
         }
-        return new Lineage(undo, importedFrom, Sets.symmetricDifference(marks, Set.of(mark)), merged, consent);
+        return new Lineage(undo, importedFrom, Sets.symmetricDifference(marks, Set.of(mark)), merged, consent, named);
     }
 
     public Lineage keepingDrift(Source source) {
@@ -153,7 +162,10 @@ public record Lineage(
                         + text(Mark.KEEPS_DRIFT)
                         + text(Mark.AUTOMATIC)
                         + (consent.isNone() ? "" : " allows=" + consent)
+                        + (named.isNone() ? "" : " objects=" + named)
                         + text(Mark.UNEXAMINED)
+                        + text(Mark.EXEMPT)
+                        + text(Mark.ENTITLED)
                         + (merged.isEmpty()
                                 ? ""
                                 : merged.stream()
@@ -182,7 +194,8 @@ public record Lineage(
                         .splitToStream(words.getOrDefault("merged", ""))
                         .map(path -> Path.parse(URLDecoder.decode(path, StandardCharsets.UTF_8)))
                         .collect(Collectors.toUnmodifiableSet()),
-                Consent.parse(words.getOrDefault("allows", "")));
+                Consent.parse(words.getOrDefault("allows", "")),
+                NamedObjects.parse(words.getOrDefault("objects", "")));
     }
 
     private static @Nullable Revision revision(@Nullable String number) {

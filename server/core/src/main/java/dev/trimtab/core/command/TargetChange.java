@@ -86,6 +86,12 @@ public record TargetChange(
         this(model, revision, edits, migrated, Optional.empty());
     }
 
+    /** Whether an edit deletes a node, or writes a whole list that may have lost entries. */
+    public static boolean mayDelete(Edit edit) {
+        String before = edit.before();
+        return edit instanceof Edit.Delete || (before != null && (before.startsWith("[") || before.startsWith("{")));
+    }
+
     /** Returns the edits without the renderer's output. */
     public List<Edit> requestedEdits() {
         return requested.orElse(edits);

@@ -1,7 +1,8 @@
 package dev.trimtab.core.commit;
 
+import dev.trimtab.core.command.Lineage;
+import java.util.Map;
 import dev.trimtab.core.admission.AdmissionChain;
-import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.candidate.Attempt;
 import dev.trimtab.core.candidate.Candidate;
 import dev.trimtab.core.candidate.CandidateBuilder;
@@ -18,7 +19,6 @@ import dev.trimtab.model.TargetId;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
@@ -65,15 +65,13 @@ final class Builders {
             boolean onlySupersedes = !candidate.changesAnything()
                     && decision.records().stream().anyMatch(one -> one.value().isPresent());
             if (!pending.command().dryRun() && (candidate.changesAnything() || onlySupersedes)) {
-                Optional<Set<TargetId>> unexamined = decision.source().mustPass(Check.EFFECTS)
-                        ? pending.examination().admit(candidate)
-                        : Optional.of(Set.of());
-                if (unexamined.isEmpty()) {
+                Optional<Map<TargetId, Lineage>> examined = pending.examination().admit(candidate, decision.source());
+                if (examined.isEmpty()) {
                     pending.result().complete(new Attempt.Unexamined());
                     return Optional.empty();
                 }
                 pending.stopwatch().validated();
-                return Optional.of(Built.of(candidate, unexamined.get(), decision.records(), now));
+                return Optional.of(Built.of(candidate, examined.get(), decision.records(), now));
             }
             return reply(Reply.of(
                     pending,

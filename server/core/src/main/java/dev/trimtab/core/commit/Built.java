@@ -1,5 +1,7 @@
 package dev.trimtab.core.commit;
 
+import dev.trimtab.core.command.Lineage;
+import java.util.Map;
 import dev.trimtab.core.candidate.Attempt;
 import dev.trimtab.core.candidate.Candidate;
 import dev.trimtab.core.candidate.PendingCommand;
@@ -33,7 +35,7 @@ record Built(Candidate candidate, Transaction transaction, byte[] payload, List<
     /** The size limit of a candidate that shares a log entry with others. */
     static final int SMALL_BYTES_MAX = 96 << 10;
 
-    static Built of(Candidate candidate, Set<TargetId> unexamined, List<RecordChange> records, Instant now) {
+    static Built of(Candidate candidate, Map<TargetId, Lineage> examined, List<RecordChange> records, Instant now) {
         PendingCommand pending = candidate.pending();
         Command command = pending.command();
         var transaction = new Transaction(
@@ -43,7 +45,7 @@ record Built(Candidate candidate, Transaction transaction, byte[] payload, List<
                 command.principal().actor().account(),
                 command.comment(),
                 pending.key(),
-                candidate.changes(unexamined),
+                candidate.changes(examined),
                 command.comment().isEmpty() ? Set.of() : candidate.unchanged());
         return new Built(candidate, transaction, TransactionCodec.encode(transaction), records);
     }

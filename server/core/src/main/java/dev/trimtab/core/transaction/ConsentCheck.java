@@ -1,18 +1,24 @@
 package dev.trimtab.core.transaction;
 
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.core.command.NamedObjects;
+import dev.trimtab.core.command.Consent;
+import dev.trimtab.core.command.Lineage;
+import dev.trimtab.core.authz.Check;
+import dev.trimtab.core.authz.Source;
+import java.util.HashMap;
+import com.google.common.collect.Multimaps;
+import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.Maps;
 import dev.trimtab.core.candidate.Candidate;
 import dev.trimtab.core.candidate.Examination;
 import dev.trimtab.core.command.Command;
-import dev.trimtab.core.command.ConsentRequiredException;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.log.Base;
 import dev.trimtab.model.TargetId;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,82 +27,114 @@ import org.jspecify.annotations.Nullable;
  */
 final class ConsentCheck implements Examination {
     private final DestructiveEffects effects;
+    private final EffectOwners owners;
     private final Command command;
     private final Map<TargetId, List<DestructiveEffect>> removals;
     private volatile @Nullable Found found;
 
     /** The effects of a candidate, with the configurations that it was built on. */
-    private record Found(Map<TargetId, Base> bases, List<DestructiveEffect> effects) {
+    private record Found(Map<TargetId, Base> bases, ImmutableListMultimap<TargetId, DestructiveEffect> effects) {
         boolean isOf(TargetId target, Candidate.Part part) {
             return part.baseSnapshot().base().equals(bases.get(target));
         }
 
+        List<DestructiveEffect> at(TargetId target) {
+            return effects.get(target);
+        }
+
         boolean isUnknownAt(TargetId target) {
-            return effects.stream()
-                    .anyMatch(one -> one.target().equals(target) && one.kind() == DestructiveEffect.Kind.UNKNOWN);
+            return at(target).stream().anyMatch(one -> one.kind() == DestructiveEffect.Kind.UNKNOWN);
         }
     }
 
-    ConsentCheck(DestructiveEffects effects, Command command) {
-        this.effects = effects;
+    ConsentCheck(EffectOwners owners, Command command) {
+        this.effects = owners.effects();
+        this.owners = owners;
         this.command = command;
         this.removals = effects.ofPossibleRemovals(command);
     }
 
     @Override
-    public Optional<Set<TargetId>> admit(Candidate candidate) {
+    public Optional<Map<TargetId, Lineage>> admit(Candidate candidate, Source source) {
         Found known = found;
-        Set<TargetId> unexamined = new HashSet<>();
+        Map<TargetId, Lineage> lineages = new HashMap<>();
         for (Map.Entry<TargetId, Candidate.Part> entry : candidate.parts().entrySet()) {
             TargetId target = entry.getKey();
             Candidate.Part part = entry.getValue();
-            if (effects.onlySuspends(command, part)) {
+            boolean isDelivered = !target.equals(TargetId.SYSTEM) && effects.hasBackends(target);
+            if (!source.mustPass(Check.EFFECTS) || effects.onlySuspends(command, part)) {
+                Lineage own = command.lineageAt(target);
+                if (isDelivered && own.importedFrom() == null) {
+                    lineages.put(target, own.with(command.terms().consent(), false).with(Lineage.Mark.EXEMPT, true));
+                }
                 continue;
             }
             boolean isExamined = known != null && known.isOf(target, part);
             boolean needsBackends = effects.arePossibleAtBackends(command, part);
-            if ((known == null && needsBackends)
-                    || (!isExamined
-                            && !command.terms()
-                                    .consent()
-                                    .lackingFor(effects.ofFeatures(command, part))
-                                    .isEmpty())) {
+            if ((known == null && needsBackends) || (!isExamined && lacksConsentOfFeatures(part))) {
                 return Optional.empty();
             }
             // Asking again after each concurrent commit could go on for ever, so delivery asks instead.
-            if (!target.equals(TargetId.SYSTEM)
-                    && (needsBackends
-                            ? !isExamined || (known != null && known.isUnknownAt(target))
-                            : effects.hasUnknownBackend(target))) {
-                unexamined.add(target);
+            boolean isOpen = needsBackends
+                    ? !isExamined || (known != null && known.isUnknownAt(target))
+                    : effects.hasUnknownBackend(target) || (isDelivered && part.migrated().isPresent());
+            if (!target.equals(TargetId.SYSTEM) && (isOpen || needsBackends || !command.terms().consent().isNone())) {
+                lineages.put(
+                        target,
+                        bound(candidate, part, known != null && isExamined && !isOpen ? known.at(target) : List.of(), isOpen));
             }
         }
-        return Optional.of(unexamined);
+        return Optional.of(lineages);
     }
 
-    /** @throws ConsentRequiredException if the parts of a candidate have an effect that the command does not allow */
+    private boolean lacksConsentOfFeatures(Candidate.Part part) {
+        List<DestructiveEffect> own = effects.ofFeatures(command, part);
+        return !command.terms().consent().lackingFor(own).isEmpty()
+                || (!own.isEmpty() && !owners.reads(command.principal(), part.tree().target(), part.edits()));
+    }
+
+    /** Returns the lineage of a part, with the consent that counts there. It is bound to the objects of the part's effects. */
+    private Lineage bound(Candidate candidate, Candidate.Part part, List<DestructiveEffect> own, boolean isOpen) {
+        TargetId target = part.tree().target();
+        Consent consent = command.terms().consent();
+        if (!own.isEmpty()) {
+            consent = consent.and(Consent.to(own)); // each has been accepted, by the author or by its owner
+        } else if ((isOpen || !consent.isNone()) && !owners.reads(command.principal(), target, part.edits())) {
+            consent = owners.ofOwners(command.principal(), Maps.transformValues(candidate.parts(), Candidate.Part::change));
+        }
+        boolean isEntitled = consent.allows(DestructiveEffect.Kind.TAKE_OVER)
+                && owners.mayTakeOver(
+                        command.principal(),
+                        target,
+                        part.edits().stream().map(Edit::path).toList());
+        return command.lineageAt(target)
+                .with(consent, isOpen)
+                .with(Lineage.Mark.ENTITLED, isEntitled)
+                .naming(own.isEmpty() ? NamedObjects.NONE : NamedObjects.of(consent, own));
+    }
+
+    /** Refuses the parts of a candidate if they have an effect that nobody has allowed. */
     void examine(Map<TargetId, Candidate.Part> parts) {
         List<DestructiveEffect> all = effects.of(command, parts, removals);
-        List<DestructiveEffect> lacking = command.terms().consent().lackingFor(all).stream()
-                .filter(one ->
-                        !parts.containsKey(one.target()) || !effects.onlySuspends(command, parts.get(one.target())))
-                .toList();
-        if (!lacking.isEmpty()) {
-            throw new ConsentRequiredException(
-                    effects.seenBy(command.principal(), lacking, Maps.transformValues(parts, Candidate.Part::change)),
-                    command.terms().consent());
-        }
+        owners.require(
+                command.principal(),
+                command.terms().consent(),
+                all.stream()
+                        .filter(one -> !parts.containsKey(one.target())
+                                || !effects.onlySuspends(command, parts.get(one.target())))
+                        .toList(),
+                Maps.transformValues(parts, Candidate.Part::change));
         found = new Found(
                 Map.copyOf(
                         Maps.transformValues(parts, part -> part.baseSnapshot().base())),
-                all);
+                Multimaps.index(all, DestructiveEffect::target));
     }
 
     /** Returns the effects of the final candidate. It asks the adapters again only if another change came in between. */
     List<DestructiveEffect> effectsOf(Map<TargetId, Candidate.Part> parts) {
         Found known = found;
         return known != null && parts.entrySet().stream().allMatch(part -> known.isOf(part.getKey(), part.getValue()))
-                ? known.effects()
+                ? known.effects().values().asList()
                 : effects.of(command, parts, removals);
     }
 }

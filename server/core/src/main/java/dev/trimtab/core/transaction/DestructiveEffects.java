@@ -34,7 +34,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the destructive effects of commands, and decides who may read them. Thread-safe. Source: ADR 86. */
 final class DestructiveEffects {
-    private static final String HIDDEN = "has a destructive effect at a path that you may not read";
 
     private final Targets targets;
     private final Authorizer authorizer;
@@ -81,16 +80,33 @@ final class DestructiveEffects {
         return changes.entrySet().stream()
                 .anyMatch(change -> change.getKey().equals(TargetId.SYSTEM)
                         || admission.knowsEffectsIn(change.getValue().model())
-                        || (backends != null && backends.mayHaveEffects(change.getKey())));
+                        || (backends != null && backends.mayHaveEffects(change.getKey()))
+                        || deletesAtBackend(change.getKey(), change.getValue().edits()));
+    }
+
+    private boolean deletesAtBackend(TargetId target, List<Edit> edits) {
+        return hasBackends(target) && edits.stream().anyMatch(TargetChange::mayDelete);
+    }
+
+    private boolean asksBackends(Command command, Candidate.Part part) {
+        EffectSource backends = source;
+        TargetId target = part.tree().target();
+        return backends != null
+                && part.migrated().isEmpty()
+                && (backends.mayHaveEffects(target)
+                        || (deletesAtBackend(target, part.edits())
+                                && backends.mayHaveEffects(part.before(), part.after(), change(command, part))));
+    }
+
+    boolean hasBackends(TargetId target) {
+        return !targets.backends(target).isEmpty();
     }
 
     /** Whether the effects of a part have to be found outside the committer. New entries in {@code system}, such as targets, have none. */
     boolean arePossibleAtBackends(Command command, Candidate.Part part) {
-        EffectSource backends = source;
-        TargetId target = part.tree().target();
-        return target.equals(TargetId.SYSTEM)
+        return part.tree().target().equals(TargetId.SYSTEM)
                 ? !part.edits().stream().allMatch(DestructiveEffects::addsEntry)
-                : backends != null && (backends.mayHaveEffects(target) || promisesUndo(command, part));
+                : asksBackends(command, part) || (source != null && promisesUndo(command, part));
     }
 
     private boolean promisesUndo(Command command, Candidate.Part part) {
@@ -191,9 +207,7 @@ final class DestructiveEffects {
             if (backends != null && promisesUndo(command, part)) {
                 effects.addAll(backends.ofPromisedUndo(part.before(), change(command, part)));
             }
-            if (backends != null
-                    && backends.mayHaveEffects(target)
-                    && part.migrated().isEmpty()) {
+            if (backends != null && asksBackends(command, part)) {
                 effects.addAll(backends.ofChange(
                         part.before(), part.after(), change(command, part).lineage()));
             }
@@ -227,7 +241,8 @@ final class DestructiveEffects {
                 if (change != null) {
                     effects.addAll(admission.effects(new SnapshotChange(before, after.get()), change));
                 }
-                if (backends != null && asksBackends) {
+                if (backends != null
+                        && (asksBackends || (change != null && deletesAtBackend(target, change.edits())))) {
                     effects.addAll(
                             backends.ofChange(before, after.get(), change == null ? Lineage.NONE : change.lineage()));
                 }
@@ -252,22 +267,6 @@ final class DestructiveEffects {
                                                                         .lineage())))
                                                 .stream()))
                                 .toList();
-    }
-
-    /**
-     * The effects as a principal may know them. Those at places that are hidden become one line for each target and kind.
-     *
-     * @param changed by the same command; one of its own targets stands in for a target that the principal does not know
-     */
-    List<DestructiveEffect> seenBy(
-            Principal principal, List<DestructiveEffect> effects, Map<TargetId, TargetChange> changed) {
-        return effects.stream()
-                .map(effect -> readable(principal, effect.target()).test(effect.path())
-                        ? effect
-                        : new DestructiveEffect(
-                                known(principal, effect.target(), changed), "", "", effect.kind(), Path.ROOT, HIDDEN))
-                .distinct()
-                .toList();
     }
 
     /** The target, or one that stands in for it if the principal does not know it. */

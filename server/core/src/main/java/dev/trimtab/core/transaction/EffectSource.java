@@ -16,6 +16,16 @@ public interface EffectSource {
     /** Whether it is worth asking this source about a target. It answers at once. */
     boolean mayHaveEffects(TargetId target);
 
+    /** Whether it is worth asking about one change of a target that has no effects otherwise. It calls no backend. */
+    default boolean mayHaveEffects(TargetSnapshot before, TargetSnapshot after, TargetChange change) {
+        return false;
+    }
+
+    /** Whether a backend has rules of its own for the objects of others, so that a take-over needs no right. Answers at once. */
+    default boolean decidesTakeOvers(TargetId target, String backend) {
+        return false;
+    }
+
     /** Whether a backend of the target has not answered yet, and so may turn out to be an adapter. Answers at once. */
     default boolean hasUnknownBackend(TargetId target) {
         return false;

@@ -1,5 +1,6 @@
 package dev.trimtab.core.transaction;
 
+import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.candidate.Answers;
@@ -30,6 +31,7 @@ public final class PreviewService {
     private final VisibleResults visible;
     private final DestructiveEffects effects;
     private final ChangeNotices notices;
+    private final EffectOwners owners;
     private final EarlierCopies copies;
     private final int attemptsMax;
 
@@ -38,6 +40,7 @@ public final class PreviewService {
             RightsCheck rights,
             VisibleResults visible,
             ChangeNotices notices,
+            EffectOwners owners,
             EarlierCopies copies,
             int attemptsMax) {
         this.previews = previews;
@@ -45,6 +48,7 @@ public final class PreviewService {
         this.visible = visible;
         this.effects = notices.effects();
         this.notices = notices;
+        this.owners = owners;
         this.copies = copies;
         this.attemptsMax = attemptsMax;
     }
@@ -77,11 +81,11 @@ public final class PreviewService {
 
     /** The destructive effects of a valid preview, as far as a principal may know them. Asks the adapters. */
     public List<DestructiveEffect> effects(Principal principal, Preview preview) {
-        return effects.seenBy(
+        return owners.seenBy(
                 principal,
                 Stream.concat(effects.of(preview).stream(), copies.of(principal, preview))
                         .toList(),
-                preview.changes());
+                preview.changes()).listed();
     }
 
     /** Returns the effects of somebody else's difference, which the principal has to judge and may not be allowed to make. */
@@ -92,7 +96,15 @@ public final class PreviewService {
     /** The effects that the changes of a dry run have in addition, if they are to be timed or verified. Asks the devices. */
     public List<DestructiveEffect> ofPromisedUndo(
             Principal principal, Map<TargetId, TargetChange> changes, UnaryOperator<Lineage> promise) {
-        return effects.seenBy(principal, effects.ofPromisedUndo(changes, promise), changes);
+        return owners.seenBy(principal, effects.ofPromisedUndo(changes, promise), changes).listed();
+    }
+
+    /** Returns the effects at a target's backends of going from one configuration to another, neither of which is committed. */
+    public List<DestructiveEffect> between(Principal principal, TargetSnapshot before, TargetSnapshot after) {
+        EffectSource backends = effects.source();
+        return backends == null
+                ? List.of()
+                : owners.seenBy(principal, backends.ofChange(before, after, Lineage.NONE), Map.of()).listed();
     }
 
     /** The notices of somebody else's difference, as a dry run would give them to the principal. */

@@ -2,6 +2,8 @@ package dev.trimtab.core.transaction;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.trimtab.core.command.Notices;
+import java.util.ArrayList;
 import com.google.common.collect.Maps;
 import dev.trimtab.core.admission.AdmissionChain;
 import dev.trimtab.core.authz.Authorizer;
@@ -93,7 +95,7 @@ public final class TransactionService implements AutoCloseable {
     private final ConfirmedCommits confirmedCommits;
     private final ClientArbitration arbitration;
     private final DestructiveEffects effects;
-    private final SystemSection<Map<String, Consent>> consents;
+    private final EffectOwners owners;
     private final OverwriteCheck overwrites;
     private final ChangeNotices notices;
     private final EarlierCopies earlierCopies;
@@ -145,13 +147,13 @@ public final class TransactionService implements AutoCloseable {
         this.arbitration = new ClientArbitration(store, targets, earlierTargets, authorizer, committer.admission());
         this.earlierCopies = new EarlierCopies(models, targets, committer.admission(), authorizer);
         this.effects = new DestructiveEffects(targets, authorizer, committer.admission(), earlierCopies);
-        this.consents = new SystemSection<>(
-                models.system().model(), "consents", StandingConsents.class, StandingConsents::byUser);
+        this.owners = new EffectOwners(effects, targets, authorizer, new SystemSection<>(
+                models.system().model(), "consents", StandingConsents.class, StandingConsents::byUser));
         this.overwrites = new OverwriteCheck(targets, effects);
         this.notices = new ChangeNotices(targets, committer.admission(), effects, authorizer);
 
         this.previews = new PreviewService(
-                committer.previews(), rights, visible, notices, earlierCopies, settings.preparationsMax());
+                committer.previews(), rights, visible, notices, owners, earlierCopies, settings.preparationsMax());
         this.rollbacks =
                 new RollbackService(this, store, earlierTargets, rights, this.audit, settings.preparationsMax());
         committer.admission().add(confirmedCommits.locks());
@@ -298,15 +300,17 @@ public final class TransactionService implements AutoCloseable {
             if (allowed.terms().noOverwrite() && !allowed.dryRun() && !isUsed(allowed.principal(), key)) {
                 requireNoOverwrite(allowed.asDryRun(), abandoned);
             }
-            CommitResult result = carryOut(allowed, rights.check(allowed), key, abandoned, stopwatch);
-            result.requireNoDenialBut(Check.LOCK); // a dry run shows the difference also while one has to wait
+            Made made = carryOut(allowed, rights.check(allowed), key, abandoned, stopwatch);
+            CommitResult result = made.result();
+            CommitResult seen = withVisibleEffects(allowed, made);
+            seen.requireNoDenialBut(Check.LOCK); // a dry run shows the difference also while one has to wait
             if (allowed.terms().noOverwrite() && allowed.dryRun()) {
                 overwrites.require(allowed, result.targets()); // of what it shows, so that it confirms no guess
             }
             answered(observations, stopwatch, result.index() > shown ? result.index() : 0, null);
             audit.done(command, action, result);
             QuotedKeys.warn(command);
-            return withVisibleEffects(command, effects.withHolds(command, result));
+            return effects.withHolds(command, seen);
         } catch (FailureException refusal) {
             answered(observations, stopwatch, 0, refusal.failure());
             audit.failed(command, action, refusal.failure(), rights.isHidden(command));
@@ -316,7 +320,7 @@ public final class TransactionService implements AutoCloseable {
 
     /** The effects that every change of a user or a program may have. */
     public Consent standingConsent(Principal principal) {
-        return consents.in(targets).getOrDefault(principal.subject(), Consent.NONE);
+        return owners.standing(principal);
     }
 
     /**
@@ -325,10 +329,7 @@ public final class TransactionService implements AutoCloseable {
      * @throws ConsentRequiredException unless the request or the principal's standing consent allows all of them
      */
     public void requireConsent(Principal principal, Consent given, List<DestructiveEffect> found) {
-        List<DestructiveEffect> lacking = given.and(standingConsent(principal)).lackingFor(found);
-        if (!lacking.isEmpty()) {
-            throw new ConsentRequiredException(effects.seenBy(principal, lacking, Map.of()), given);
-        }
+        owners.require(principal, given, found, Map.of());
     }
 
     private boolean isUsed(Principal principal, IdempotencyKey key) {
@@ -350,10 +351,25 @@ public final class TransactionService implements AutoCloseable {
         observations.forEach(one -> one.answered(stopwatch.stages(), transaction, failure));
     }
 
-    private CommitResult withVisibleEffects(Command command, CommitResult result) {
-        return result.effects().isEmpty()
-                ? result
-                : result.withEffects(effects.seenBy(command.principal(), result.effects(), result.targets()));
+    /** A dry run objects to an effect that its author may not accept, unless somebody else is to commit the change. */
+    private CommitResult withVisibleEffects(Command command, Made made) {
+        CommitResult result = made.result();
+        if (result.effects().isEmpty()) {
+            return result;
+        }
+        EffectOwners.Seen seen = owners.seenBy(
+                command.principal(), result.effects(), Maps.transformValues(made.parts(), Candidate.Part::change));
+        List<Objection> objections = new ArrayList<>(result.objections());
+        seen.denial()
+                .filter(_ -> command.dryRun()
+                        && command.mustPass(Check.EFFECTS)
+                        && objections.stream().noneMatch(Objection.Diverted.class::isInstance))
+                .ifPresent(denial -> objections.add(new Objection.Denial(Check.EFFECTS, denial)));
+        Notices told = result.notices();
+        for (String warning : seen.accepted()) {
+            told = told.withWarning(warning);
+        }
+        return result.withEffects(seen.listed()).withObjections(objections).withNotices(told);
     }
 
     /**
@@ -374,7 +390,7 @@ public final class TransactionService implements AutoCloseable {
 
     /** Commits steps that the server has decoded itself. */
     CommitResult commitDecoded(Command command, Map<TargetId, PendingCommand.DecodedSteps> decoded) {
-        CommitResult result = carryOut(command, decoded, IdempotencyKey.NONE, () -> false, new Stopwatch());
+        CommitResult result = carryOut(command, decoded, IdempotencyKey.NONE, () -> false, new Stopwatch()).result();
         audit.done(command, AuditEvent.Action.CHANGE, result);
         return result;
     }
@@ -385,20 +401,20 @@ public final class TransactionService implements AutoCloseable {
      * @param onCommit gets the index of the transaction before any reader sees it
      */
     CommitResult commitUndo(Command command, LongConsumer onCommit) {
-        CommitResult result =
-                carryOut(command, rights.check(command), IdempotencyKey.NONE, () -> false, new Stopwatch(onCommit));
-        audit.done(command, AuditEvent.Action.ROLLBACK, result);
-        return withVisibleEffects(command, result);
+        Made made = carryOut(command, rights.check(command), IdempotencyKey.NONE, () -> false, new Stopwatch(onCommit));
+        audit.done(command, AuditEvent.Action.ROLLBACK, made.result());
+        return withVisibleEffects(command, made);
     }
 
-    private CommitResult carryOut(
+    /** Returns the result as its author may read it, but with all effects. */
+    private Made carryOut(
             Command command,
             Map<TargetId, PendingCommand.DecodedSteps> decoded,
             IdempotencyKey key,
             BooleanSupplier abandoned,
             Stopwatch stopwatch) {
         stopwatch.authorized();
-        var consent = new ConsentCheck(effects, command);
+        var consent = new ConsentCheck(owners, command);
         List<Operation> dependents = RemovedTargets.dependents(command, targets, admission());
         Made made = dependents.isEmpty()
                 ? attempt(command, decoded, key, consent, abandoned, stopwatch)
@@ -412,10 +428,10 @@ public final class TransactionService implements AutoCloseable {
         Map<TargetId, Candidate.Part> parts = made.parts();
         CommitResult seen = visible.of(command, made.result(), () -> consent.effectsOf(parts));
         seen = earlierCopies.addTo(seen, command.principal(), parts.get(TargetId.SYSTEM));
-        return command.dryRun() ? seen.withNotices(notices.of(command, seen.notices(), parts)) : seen;
+        return new Made(command.dryRun() ? seen.withNotices(notices.of(command, seen.notices(), parts)) : seen, parts);
     }
 
-    /** A result with everything in it, whoever may read it. */
+    /** A result, with the candidate that has led to it. */
     private record Made(CommitResult result, Map<TargetId, Candidate.Part> parts) {}
 
     /** @param consent null only for a dry run */

@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.backend;
 
+import dev.trimtab.core.log.BackendId;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.port.action.ActionCall;
@@ -241,13 +242,15 @@ public interface Backend extends AutoCloseable {
      * @param hasEffects whether it names destructive effects
      * @param defersEffects whether it applies an unconfirmed change without them
      * @param reportsDeliveries whether it accepts a change before its systems have it, and says when they do
+     * @param decidesTakeOvers whether it has rules of its own for the objects of others, so that nobody needs a right to take them over
      */
     record Features(
             boolean wantsEachTransaction,
             boolean hasPreview,
             boolean hasEffects,
             boolean defersEffects,
-            boolean reportsDeliveries) {
+            boolean reportsDeliveries,
+            boolean decidesTakeOvers) {
         public boolean areOfAdapter() {
             return hasEffects || wantsEachTransaction;
         }
@@ -259,7 +262,7 @@ public interface Backend extends AutoCloseable {
             return effects.stream()
                     // Any first install through Fleet may take over objects, and has to run before somebody can confirm
                     // it.
-                    .filter(effect -> effect.kind() != DestructiveEffect.Kind.TAKE_OVER)
+                    .filter(effect -> effect.kind() != DestructiveEffect.Kind.TAKE_OVER && !effect.isOpenTakeOver())
                     .anyMatch(effect -> !defersEffects || !effect.kind().isDeferrable());
         }
 
@@ -270,7 +273,7 @@ public interface Backend extends AutoCloseable {
 
         /** Creates the features of an adapter that answers a change when its systems have it. */
         public Features(boolean wantsEachTransaction, boolean hasPreview, boolean hasEffects, boolean defersEffects) {
-            this(wantsEachTransaction, hasPreview, hasEffects, defersEffects, false);
+            this(wantsEachTransaction, hasPreview, hasEffects, defersEffects, false, false);
         }
     }
 
@@ -298,8 +301,44 @@ public interface Backend extends AutoCloseable {
         return Optional.empty();
     }
 
-    /** A destructive effect at one system behind an adapter. */
-    record SystemEffect(String system, DestructiveEffect.Kind kind, Path path, String text) {}
+    /**
+     * A destructive effect at one system behind an adapter.
+     *
+     * @param objects what it harms, by the adapter's names
+     */
+    record SystemEffect(String system, DestructiveEffect.Kind kind, Path path, String text, List<String> objects) {
+        /** Creates an effect that is known only by its system and its path. */
+        public SystemEffect(String system, DestructiveEffect.Kind kind, Path path, String text) {
+            this(system, kind, path, text, List.of());
+        }
+
+        /** Whether it only says that its objects may exist already. */
+        boolean isOpenTakeOver() {
+            return kind == DestructiveEffect.Kind.UNKNOWN && !objects.isEmpty();
+        }
+
+        public DestructiveEffect at(BackendId id) {
+            return new DestructiveEffect(
+                    id.target(),
+                    id.name(),
+                    system,
+                    kind,
+                    path,
+                    text,
+                    objects.isEmpty() ? List.of(system + " " + path) : objects,
+                    false);
+        }
+    }
+
+    /** What an adapter's systems may hold beside the configuration before a change. */
+    enum Scope {
+        /** Nothing. */
+        CHANGE,
+        /** Whatever the adapter has made, since it is going to get the whole configuration. */
+        CORRECTION,
+        /** The objects of a configuration of another model. */
+        MIGRATION
+    }
 
     /**
      * The destructive effects of a change. Has no side effects, does not wait for a change that is being made, and may be asked from any
@@ -310,7 +349,7 @@ public interface Backend extends AutoCloseable {
      * @return empty if the adapter does not remember the base
      */
     default Optional<List<SystemEffect>> effects(
-            String base, BackendChange toBefore, BackendChange change, boolean isUndo)
+            String base, BackendChange toBefore, BackendChange change, boolean isUndo, Scope scope)
             throws BackendRefusedException, BackendUnavailableException {
         return Optional.of(List.of());
     }

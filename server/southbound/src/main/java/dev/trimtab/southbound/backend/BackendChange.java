@@ -29,6 +29,7 @@ public record BackendChange(
      *
      * @param name of the configuration that the change leads to
      * @param deleted with an undo, what other transactions on the way have deleted
+     * @param takesOver the objects of others that a consent names
      */
     public record Marks(
             String name,
@@ -37,7 +38,24 @@ public record BackendChange(
             long revision,
             List<Path> deleted,
             boolean reportsDrift,
-            boolean undoesImport) {}
+            boolean undoesImport,
+            List<String> takesOver) {
+        /** Creates the flags of a change that may take nothing over. */
+        public Marks(
+                String name,
+                boolean isUndo,
+                boolean isUnconfirmed,
+                long revision,
+                List<Path> deleted,
+                boolean reportsDrift,
+                boolean undoesImport) {
+            this(name, isUndo, isUnconfirmed, revision, deleted, reportsDrift, undoesImport, List.of());
+        }
+
+        public Marks takingOver(List<String> objects) {
+            return new Marks(name, isUndo, isUnconfirmed, revision, deleted, reportsDrift, undoesImport, objects);
+        }
+    }
 
     /** The transaction that led to a change. */
     public record Origin(long transaction, String author, String comment, Instant time) {}

@@ -18,6 +18,13 @@ public record AdapterCalls(BackendController of) {
         return mayOffer(Backend.Features::hasEffects);
     }
 
+    /** Whether the adapter has said that it has rules of its own for the objects of others. Does not block. */
+    public boolean decidesTakeOvers() {
+        return of.current()
+                .filter(running -> running.backend().features().decidesTakeOvers())
+                .isPresent();
+    }
+
     /** Returns false if the backend is known to be a device. Does not block. */
     public boolean mayBeAdapter() {
         Session running = of.current().orElse(null);

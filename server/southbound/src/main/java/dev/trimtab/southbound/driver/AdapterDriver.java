@@ -235,8 +235,7 @@ final class AdapterDriver implements Driver, AutoCloseable {
     @Override
     public Attempt plan(Command.MakePlan command) throws BackendRefusedException, BackendUnavailableException {
         Goal goal = command.goal();
-        consent.require(goal);
-        DeliveryPlan plan = plan(goal);
+        DeliveryPlan plan = plan(goal, consent.require(goal));
         BackendChange.Marks marks = plan.change().marks();
         boolean lacksPolicy =
                 backend.systems().isPresent() && goal.known().applied() == null && goal.isRepeated(context);
@@ -249,7 +248,7 @@ final class AdapterDriver implements Driver, AutoCloseable {
                 null);
     }
 
-    private DeliveryPlan plan(Goal goal) throws BackendRefusedException, BackendUnavailableException {
+    private DeliveryPlan plan(Goal goal, List<String> takesOver) throws BackendRefusedException, BackendUnavailableException {
         // An adapter inside the server keeps no configuration from one session to the next.
         Route route = Route.of(
                 goal,
@@ -264,7 +263,7 @@ final class AdapterDriver implements Driver, AutoCloseable {
                                 new PlanOptions(goal.waiting().whole()),
                                 new DeviceReads(context.id(), backend));
         BackendChange change = sequence.attributed(plan.change(), goal);
-        return plan.with(backend.features().hasPreview() ? change.with(gate.marks(goal)) : change)
+        return plan.with(backend.features().hasPreview() ? change.with(gate.marks(goal).takingOver(takesOver)) : change)
                 .correcting(drift(goal), false);
     }
 
@@ -338,7 +337,7 @@ final class AdapterDriver implements Driver, AutoCloseable {
         BackendChange change = write.attempt().plan().change();
         Event.OfRound result = parts.sender().send(write, List.of(change), backend::set, Evidence::from);
         if (result instanceof Event.Accepted) {
-            consent.delivered();
+            consent.delivered(write.attempt().to());
             context.report().arbitration(backend.arbitrates());
             Optional.ofNullable(change.marks())
                     .ifPresent(marked -> gate.accepted(write.attempt().to(), marked));

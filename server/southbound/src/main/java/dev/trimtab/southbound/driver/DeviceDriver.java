@@ -72,6 +72,9 @@ public final class DeviceDriver implements Driver {
     /** The session in which the device's identity was last checked. */
     private long greeted;
 
+    /** Whether the last goal has lacked consent. Its parts must not be sent one by one then. */
+    private boolean isHeldBack;
+
     DeviceDriver(Drivers.Parts parts, SetAside setAside, StartupSaver saver) {
         this.parts = parts;
         this.context = parts.context();
@@ -244,7 +247,14 @@ public final class DeviceDriver implements Driver {
     @Override
     public Attempt plan(Command.MakePlan command) throws BackendRefusedException, BackendUnavailableException {
         Goal goal = command.goal();
-        return calls(context.state(goal.now())).plan(command, goal.changes(context), timer(goal));
+        DeliveryState state = context.state(goal.now());
+        List<LoggedChange> changes = goal.changes(context);
+        List<DestructiveEffect> lacking = new DeviceGate(state, backend).lacking(goal.to(), changes);
+        isHeldBack = !lacking.isEmpty();
+        if (isHeldBack) {
+            throw ConsentGate.refusal(lacking, "");
+        }
+        return calls(state).plan(command, changes, timer(goal));
     }
 
     @Override
@@ -408,7 +418,7 @@ public final class DeviceDriver implements Driver {
     public boolean isolate(Refusal refusal) {
         Goal goal = refusal.goal();
         try {
-            return isFinal(goal) && setAside.refused(goal.to(), goal.steps(), refusal.reason());
+            return !isHeldBack && isFinal(goal) && setAside.refused(goal.to(), goal.steps(), refusal.reason());
         } catch (BackendUnavailableException _) {
             return false; // the refusal stands as a whole until the next try
         }

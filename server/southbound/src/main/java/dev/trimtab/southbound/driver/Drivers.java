@@ -1,5 +1,8 @@
 package dev.trimtab.southbound.driver;
 
+import dev.trimtab.southbound.observe.DeviceLosses;
+import dev.trimtab.southbound.records.LoggedChange;
+import java.util.Map;
 import dev.trimtab.connections.proxy.Neighbours;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Lineage;
@@ -155,18 +158,31 @@ public final class Drivers implements AutoCloseable {
         }
     }
 
-    /** The effects for which an adapter does not get a configuration, because nobody has allowed them. Empty if it cannot be asked. Blocks. */
+    /** The effects for which a correction needs consent, because nobody has allowed them. Empty if the backend cannot be asked. Blocks. */
     public List<DestructiveEffect> heldBack(TargetSnapshot present) {
+        List<LoggedChange> waiting =
+                context.log().between(context.sent().confirmed().map(TargetSnapshot::revision), present, Map.of());
         try {
-            return new ConsentGate(context, backend).lacking(present);
+            return isAdapter()
+                    ? new ConsentGate(context, backend).lacking(present, waiting)
+                    : new DeviceGate(context.state(), backend).lacking(present, waiting);
         } catch (BackendRefusedException | BackendUnavailableException _) {
             return List.of(); // nothing is accepted then, so delivery goes on holding it back
         }
     }
 
     /** Lets delivery go on with the effects that {@link #heldBack} has named for this configuration. */
-    public void acceptEffects(TargetSnapshot present) {
-        new ConsentGate(context, backend).accept(present);
+    public void acceptEffects(TargetSnapshot present, List<DestructiveEffect> effects) {
+        if (isAdapter()) {
+            new ConsentGate(context, backend).accept(present, effects);
+        } else {
+            context.records().consents().acceptUpTo(present.transaction());
+        }
+    }
+
+    /** Returns the effects of some deletions at a device. It reads the device only if they may be most of it. Blocks. */
+    public List<DestructiveEffect> effects(DeviceLosses losses) throws BackendUnavailableException {
+        return new DeviceGate(context.state(), backend).effects(losses, 0);
     }
 
     /** Whether a change is the undo of an adapter's import, which writes nothing. Does not block. */

@@ -26,12 +26,17 @@ public record EffectQuery(Backend backend, SentRevisions revisions) {
     /** The effects of one change; {@code after} is null for no configuration at all. */
     public List<SystemEffect> of(TargetSnapshot before, @Nullable TargetSnapshot after, boolean isUndo)
             throws BackendRefusedException, BackendUnavailableException {
+        return of(before, after, isUndo, Backend.Scope.CHANGE);
+    }
+
+    List<SystemEffect> of(TargetSnapshot before, @Nullable TargetSnapshot after, boolean isUndo, Backend.Scope scope)
+            throws BackendRefusedException, BackendUnavailableException {
         BackendChange change = after == null
                 ? new BackendChange(0, List.of(Path.ROOT), List.of(), List.of())
                 : difference(before, after);
-        return change.isEmpty()
+        return change.isEmpty() && scope == Backend.Scope.CHANGE
                 ? List.of()
-                : ask(before, (base, toBefore) -> backend.effects(base, toBefore, change, isUndo));
+                : ask(before, (base, toBefore) -> backend.effects(base, toBefore, change, isUndo, scope));
     }
 
     public Backend.Forecast forecast(TargetSnapshot before, TargetSnapshot after, boolean isUndo)

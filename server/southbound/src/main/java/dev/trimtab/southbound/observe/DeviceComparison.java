@@ -37,8 +37,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads a device and finds its drift. The device's own rewriting of values, and the additions that others may make, are no drift. */
 public final class DeviceComparison {
-    /** A device with no more values than this has no configuration that somebody has forgotten to import. */
-    private static final int FEW_VALUES = 3;
 
     private final TargetSnapshot given;
     private final ConnectionSettings.Drift settings;
@@ -241,7 +239,7 @@ public final class DeviceComparison {
                 .filter(node -> Nodes.at(configuration, node.instance().path()).isEmpty())
                 .mapToLong(node -> Nodes.leaves(node.node()))
                 .sum();
-        return lost > FEW_VALUES && 2 * lost > Nodes.leaves(present.root());
+        return DeviceLosses.isMost(lost, 0, present.root());
     }
 
     /**

@@ -1,5 +1,8 @@
 package dev.trimtab.southbound.preview;
 
+import com.google.common.collect.Streams;
+import dev.trimtab.southbound.diff.Difference;
+import dev.trimtab.southbound.observe.DeviceLosses;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.Notices;
@@ -58,6 +61,58 @@ public final class BackendEffects implements EffectSource {
     }
 
     @Override
+    public boolean mayHaveEffects(TargetSnapshot before, TargetSnapshot after, TargetChange change) {
+        return controllers.apply(before.target()).stream().anyMatch(one -> writesToDevice(one, change.lineage()))
+                && DeviceLosses.of(
+                                before,
+                                after,
+                                change.edits().stream()
+                                        .filter(TargetChange::mayDelete)
+                                        .map(Edit::path)
+                                        .toList())
+                        .mayNeedConsent();
+    }
+
+    /** A backend that has never answered may be an adapter, so delivery examines its changes. */
+    private static boolean writesToDevice(BackendController backend, Lineage lineage) {
+        return backend.isDevice()
+                && backend.status().contact() != null
+                && !backend.connection().isObserved()
+                && !lineage.isImportAt(backend.id().name());
+    }
+
+    private static List<DestructiveEffect> atDevice(
+            BackendController backend, TargetSnapshot before, TargetSnapshot after, Lineage lineage) {
+        if (!writesToDevice(backend, lineage)) {
+            return List.of();
+        }
+        var losses = DeviceLosses.of(before, after, Difference.paths(before, after));
+        try {
+            return losses.mayNeedConsent()
+                    ? backend.drivers()
+                            .orElseThrow(() -> new BackendUnavailableException("there is no connection"))
+                            .effects(losses)
+                    : List.of();
+        } catch (BackendUnavailableException e) {
+            return List.of(new DestructiveEffect(
+                    before.target(),
+                    backend.id().name(),
+                    "",
+                    DestructiveEffect.Kind.UNKNOWN,
+                    Path.ROOT,
+                    "cannot tell whether the change deletes most of the device: " + e.getMessage(),
+                    List.of(),
+                    true));
+        }
+    }
+
+    @Override
+    public boolean decidesTakeOvers(TargetId target, String backend) {
+        return controllers.apply(target).stream()
+                .anyMatch(one -> one.id().name().equals(backend) && one.adapter().decidesTakeOvers());
+    }
+
+    @Override
     public boolean hasUnknownBackend(TargetId target) {
         if (targets.backends(target).isEmpty()) {
             return false;
@@ -80,7 +135,8 @@ public final class BackendEffects implements EffectSource {
                         .isEmpty())
                 .filter(backend ->
                         lineage.isUndo() || !lineage.isImportAt(backend.id().name())) // the backend has that already
-                .flatMap(backend -> Stream.concat(
+                .flatMap(backend -> Streams.concat(
+                        atDevice(backend, before, after, lineage).stream(),
                         ask(backend, before, after, lineage.isUndo(), lineage.is(Lineage.Mark.TIMED)).stream(),
                         KnownDrift.of(backend).stream()
                                 .flatMap(drift -> drift.overwrittenBy(before, after, lineage).stream())))
@@ -115,11 +171,12 @@ public final class BackendEffects implements EffectSource {
 
     /** The effects of the changes that a backend has not confirmed yet. */
     public static List<DestructiveEffect> ofWaiting(BackendController backend, TargetSnapshot present) {
-        return backend.confirmed()
-                .filter(given -> given.model().equals(present.model()))
-                .map(given -> ask(backend, given, present, false, false))
-                .or(() -> backend.drivers().map(drivers -> drivers.heldBack(present)))
-                .orElse(List.of());
+        return Stream.concat(
+                        backend.confirmed().filter(given -> given.model().equals(present.model())).stream()
+                                .flatMap(given -> ask(backend, given, present, false, false).stream()),
+                        backend.drivers().stream().flatMap(drivers -> drivers.heldBack(present).stream()))
+                .distinct()
+                .toList();
     }
 
     @Override
@@ -274,8 +331,7 @@ public final class BackendEffects implements EffectSource {
                             ? "; this backend gets the whole change only after the confirmation"
                             : "; this waits for the confirmation";
             return effects.stream()
-                    .map(one -> new DestructiveEffect(
-                            before.target(), name, one.system(), one.kind(), one.path(), one.text() + when))
+                    .map(one -> one.at(controller.id()).saying(one.text() + when))
                     .toList();
         } catch (BackendRefusedException | BackendUnavailableException e) {
             String text = "cannot tell what the change destroys: " + e.getMessage();

@@ -15,7 +15,6 @@ import java.util.List;
  * @param imports the paths at which all was imported
  * @param partial the entries of which only the keys and the required leaves were imported
  * @param unshared the leaf-lists that were shared until a change wrote or deleted them as a whole
- * @param accepted has the transaction up to which a person has accepted the effects that were held back
  * @param waitingCommit has the id of the confirmed commit that may wait at the device, if that outlasts its session
  * @param tests has the result of the device's last test, and what a running one has to restore
  */
@@ -29,7 +28,7 @@ public record BackendRecords(
         TrustedDevice trusted,
         UnreadUndo unreadUndo,
         Table<String> unsaved,
-        Table<String> accepted,
+        LaterConsents consents,
         Table<String> waitingCommit,
         Table<String> tests,
         Table<Notice[]> notices) {
@@ -75,7 +74,7 @@ public record BackendRecords(
                 new TrustedDevice(store, backend),
                 new UnreadUndo(store, backend),
                 new Table<>(store, UNSAVED + backend + "#", Codec.TEXT),
-                new Table<>(store, ACCEPTED + backend + "#", Codec.TEXT),
+                new LaterConsents(new Table<>(store, ACCEPTED + backend + "#", Codec.TEXT)),
                 new Table<>(store, COMMITS + backend + "#", Codec.TEXT),
                 new Table<>(store, TESTS + backend + "#", Codec.TEXT),
                 new Table<>(store, NOTICES + backend + "#", NOTICE_CODEC));

@@ -33,6 +33,11 @@ public record LoggedChange(long transaction, TargetChange change) {
         return lineage().isImportAt(backend.name());
     }
 
+    /** Whether its source is exempt from consent, as an automatic undo is. */
+    public boolean needsNoConsent() {
+        return lineage().is(Lineage.Mark.EXEMPT) || lineage().is(Lineage.Mark.AUTOMATIC);
+    }
+
     /** Returns the configuration that this change has led from, given the one that it has led to. */
     public TargetSnapshot before(TargetSnapshot after) {
         return Nodes.edited(after, TreeEdits.reverse(change.edits()));

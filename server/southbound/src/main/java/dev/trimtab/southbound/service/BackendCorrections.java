@@ -181,7 +181,7 @@ public record BackendCorrections(Backends backends, ReadService reads, Transacti
                 principal,
                 request.consent(),
                 heldBack.values().stream().flatMap(List::stream).toList());
-        heldBack.keySet().forEach(drivers -> drivers.acceptEffects(present));
+        heldBack.forEach((drivers, effects) -> drivers.acceptEffects(present, effects));
     }
 
     /** Names the backends that a correction skips; empty for none. */

@@ -132,6 +132,20 @@ public record BackendImports(Backends backends, ReadService reads, TransactionSe
                 Map.of(target, Lineage.importFrom(source.backend())));
     }
 
+    /** An adapter's systems have the objects of others too, unless the adapter keeps them apart itself. */
+    private void requireImportable(Principal principal, TargetId target, String backend) {
+        backends.one(target, backend).ifPresent(source -> {
+            requireOwn(source);
+            if (!source.isDevice()
+                    && !source.adapter().decidesTakeOvers()
+                    && !reads.authorizer().decide(principal, Action.TAKE_OVER, target).allows(Path.ROOT)) {
+                throw new Failure.Denied("an import from this adapter takes over what others have made. That needs the right take-over, which "
+                                + principal.subject() + " lacks")
+                        .asException();
+            }
+        });
+    }
+
     /**
      * Refuses to import from another target's device. With its values in the configuration, the identity check could no longer tell the two
      * devices apart.
@@ -199,7 +213,7 @@ public record BackendImports(Backends backends, ReadService reads, TransactionSe
         if (!visible.isWhole()) {
             throw new Failure.Denied(principal.subject() + " may not read all of target " + target).asException();
         }
-        backends.one(target, backend).ifPresent(this::requireOwn);
+        requireImportable(principal, target, backend);
         ImportPlan plan = plan(visible, backend, paths);
         var remarks = new ImportRemarks(plan, visible);
         Notices notices = Notices.NONE;
@@ -269,7 +283,7 @@ public record BackendImports(Backends backends, ReadService reads, TransactionSe
             boolean isDryRun,
             Function<Takeover, T> commit) {
         reads.readToChangeAll(principal, target);
-        backends.one(target, backend).ifPresent(this::requireOwn);
+        requireImportable(principal, target, backend);
         return importingFromAny(principal, target, backend, paths, isDryRun, commit);
     }
 

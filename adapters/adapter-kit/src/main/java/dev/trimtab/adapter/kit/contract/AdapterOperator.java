@@ -51,11 +51,9 @@ final class AdapterOperator implements Operator {
 
     private void send(boolean isUndo) {
         try {
-            harness.backend()
-                    .apply(
-                            TARGET,
-                            harness.configuration(configured),
-                            new ChangeInfo(Optional.empty(), isUndo, false, 0, Set.of(), true, false));
+            harness.send(
+                    harness.configuration(configured),
+                    new ChangeInfo(Optional.empty(), isUndo, false, 0, Set.of(), true, false));
             failure = null;
         } catch (BackendException e) {
             failure = e;

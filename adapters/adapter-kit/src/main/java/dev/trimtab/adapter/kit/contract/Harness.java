@@ -2,6 +2,7 @@ package dev.trimtab.adapter.kit.contract;
 
 import static dev.trimtab.engine.json.Jackson.JSON;
 
+import dev.trimtab.adapter.kit.EffectAnalyzer;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.adapter.kit.AdapterModel;
 import dev.trimtab.adapter.kit.Backend;
@@ -101,14 +102,26 @@ final class Harness implements AutoCloseable {
         }
     }
 
-    /** Empty if the adapter names none. */
+    /** Sends a change with consent to all that it takes over. */
+    void send(Configuration configuration, ChangeInfo change) throws BackendException {
+        List<DestructiveEffect> effects = backend.effectAnalyzer()
+                .filter(analyzer -> !analyzer.decidesTakeOvers())
+                .map(analyzer -> analyzer.effects(
+                        TARGET, configuration, configuration, change.isUndo(), EffectAnalyzer.Scope.CORRECTION))
+                .orElse(List.of());
+        backend.apply(TARGET, configuration, change.takingOver(effects));
+    }
+
+    /** Returns what a change destroys, without what it takes over; empty if the adapter names no effects. */
     Optional<List<DestructiveEffect>> effects(Configuration before, Configuration after, boolean isUndo) {
-        return backend.effectAnalyzer().map(analyzer -> analyzer.effects(TARGET, before, after, isUndo));
+        return backend.effectAnalyzer().map(analyzer -> analyzer.effects(TARGET, before, after, isUndo).stream()
+                .filter(one -> one.kind() != DestructiveEffect.Kind.TAKE_OVER && one.kind() != DestructiveEffect.Kind.UNKNOWN)
+                .toList());
     }
 
     /** Returns when every system has the change. */
     void apply(Configuration configuration, boolean isUndo) throws BackendException {
-        backend.apply(TARGET, configuration, new ChangeInfo(Optional.empty(), isUndo, false));
+        send(configuration, new ChangeInfo(Optional.empty(), isUndo, false));
         await("the systems are not in sync", this::isInSync);
     }
 

@@ -111,7 +111,11 @@ final class ChangeApplier {
     void apply(TargetId target, Configuration configuration, ChangeInfo info, Executor executor)
             throws BackendException {
         drift.set(target, info.reportsDrift());
-        drift.noteChange(target, info);
+        drift.noteChange(
+                target,
+                info,
+                client.convergesInBackground()
+                        && systems.all().stream().anyMatch(one -> one.system().isUnfinished(target)));
         recognizer.configure(target, configuration.json());
         client.forTarget(target).configure(ConfigNode.root(configuration.json()));
         if (client.convergesInBackground()) {

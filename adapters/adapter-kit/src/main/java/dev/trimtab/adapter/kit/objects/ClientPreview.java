@@ -5,34 +5,20 @@ import dev.trimtab.adapter.kit.ChangeInfo;
 import dev.trimtab.adapter.kit.DestructiveEffect;
 import dev.trimtab.adapter.kit.Forecast;
 import java.net.URI;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** What people are told about a change: its destructive effects, its preview, and its lines in the log. Optional abilities of a {@link SystemClient}. */
 public interface ClientPreview {
     /**
-     * What an undo could not repair of one change. Calls no system and does not wait; the answer is the same before and after the change.
-     * By default, that is the deletion of an object that had other content when the adapter took it over.
+     * Names the harm of one change in your own words, and harm that is no deletion. Calls no system and does not wait; the answer is the same
+     * before and after the change. An effect that destroys something stands for the objects that the change deletes at its path. The kit
+     * names each other deletion itself, unless its kind {@linkplain ClientRemoval#isRestorable is restorable}.
      *
      * @param changes at least one, of all systems that get the change
      */
     default List<DestructiveEffect> effects(List<ObjectChange> changes) {
-        List<DestructiveEffect> effects = new ArrayList<>();
-        for (ObjectChange change : changes) {
-            if (change instanceof ObjectChange.Deleted(var object, var ownership)
-                    && ownership
-                            .original()
-                            .filter(original -> !Holding.isHeld(original, object.body()))
-                            .isPresent()) {
-                effects.add(new DestructiveEffect(
-                        object.system().toString(),
-                        DestructiveEffect.Kind.DELETE,
-                        object.origin(),
-                        "deletes " + object.key() + ", which somebody else has made, with its earlier values"));
-            }
-        }
-        return effects;
+        return List.of();
     }
 
     /** What people should know before they commit these changes, as in {@link Forecast}. Asks no system. */

@@ -1,10 +1,11 @@
 package dev.trimtab.adapter.kit.objects;
 
+import java.util.List;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.adapter.kit.BackendException;
 import java.util.Optional;
 
-/** For objects that cannot be deleted, that carry a mark, or that may arrive after their deletion. Optional abilities of a {@link SystemClient}. */
+/** For objects that an undo brings back, that cannot be deleted, that carry a mark, or that may arrive after their deletion. Optional abilities of a {@link SystemClient}. */
 public interface ClientRemoval {
     /** See {@link SystemClient#put}. */
     void put(WantedObject object, boolean isKnown) throws BackendException;
@@ -12,6 +13,22 @@ public interface ClientRemoval {
     /** Whether {@link SystemClient#delete} is called for a kind. Other objects are only forgotten. */
     default boolean canDelete(ObjectKind kind) {
         return kind.isReadable();
+    }
+
+    /**
+     * Whether an undo brings a deleted object of this kind back whole, as it does for a rule or a route. That is not so for an object that
+     * holds data, such as a database or a zone, so its deletion needs consent. Always the same answer.
+     */
+    default boolean isRestorable(ObjectKind kind) {
+        return false;
+    }
+
+    /** The deletions among some changes that the client carries out. Override it if the client spares some objects. Calls no system. */
+    default List<ObjectChange.Deleted> deletions(List<ObjectChange> changes) {
+        return changes.stream()
+                .filter(ObjectChange.Deleted.class::isInstance)
+                .map(ObjectChange.Deleted.class::cast)
+                .toList();
     }
 
     /**

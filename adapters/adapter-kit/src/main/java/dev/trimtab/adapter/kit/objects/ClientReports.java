@@ -47,8 +47,16 @@ public interface ClientReports {
         return Optional.empty();
     }
 
-    /** Whether {@link ClientPreview#effects} can name any. It is not called otherwise, and commits cost nothing more. Always the same answer. */
+    /** False declares that an undo repairs every change, so no deletion needs consent. Always the same answer. */
     default boolean hasDestructiveEffects() {
         return true;
+    }
+
+    /**
+     * Whether the client has rules of its own for the objects of others, such as a mark or an import. Otherwise the kit writes such an object
+     * only with consent to {@code take-over}, and its deletion always needs consent. Always the same answer.
+     */
+    default boolean decidesTakeOvers() {
+        return false;
     }
 }

@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.kit.objects;
 
+import com.google.common.collect.Sets;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.ChangeInfo;
 import dev.trimtab.adapter.kit.Inspector;
@@ -25,6 +26,7 @@ final class DriftPolicy {
 
     private final Map<TargetId, ChangeInfo> changes = new ConcurrentHashMap<>();
     private final Map<TargetId, Set<Path>> unrestored = new ConcurrentHashMap<>();
+    private final Map<TargetId, Set<String>> takeOvers = new ConcurrentHashMap<>();
     private final Storage storage;
     private final Set<String> reporting = ConcurrentHashMap.newKeySet();
     private final Set<ObjectKey> requested = ConcurrentHashMap.newKeySet();
@@ -102,7 +104,16 @@ final class DriftPolicy {
         return List.copyOf(Objects.requireNonNullElse(corrected.remove(target), Set.of()));
     }
 
-    void noteChange(TargetId target, ChangeInfo change) {
+    /** Whether somebody has allowed to take an object over. The undo of an import's undo brings back what that import was allowed. */
+    boolean mayTakeOver(TargetId target, ObjectKey key) {
+        return lastChange(target).undoesImport()
+                || takeOvers.getOrDefault(target, Set.of()).contains(key.toString());
+    }
+
+    /** Notes the change that is applied now. A client that is behind may not have carried out the earlier ones yet. */
+    void noteChange(TargetId target, ChangeInfo change, boolean isBehind) {
+        takeOvers.merge(
+                target, change.takesOver(), (earlier, now) -> isBehind ? Set.copyOf(Sets.union(earlier, now)) : now);
         changes.put(target, change);
         unrestored.remove(target);
     }

@@ -109,6 +109,7 @@ final class Driver {
                     return;
                 }
                 Map<ObjectKey, ObjectNode> found = others.found(ledger, endpoint, batch.puts());
+                requireTakeOvers(target, batch, found.keySet(), goal);
                 Map<ObjectKey, JsonNode> read = readDoubtful(
                         ledger,
                         endpoint,
@@ -142,6 +143,28 @@ final class Driver {
         }
         overwritten.forEach(object -> ledger.noteReturned(object.key()));
         return !plan.isEmpty();
+    }
+
+    /** Stops the parts that would write an object of somebody else without consent. */
+    private void requireTakeOvers(TargetId target, Plan batch, Set<ObjectKey> found, Goal goal)
+            throws BackendRefusedException {
+        var parts = new PartRefusals(system, goal.stopped(), Map.of());
+        for (WantedObject object : found.isEmpty() || client.decidesTakeOvers() ? List.<WantedObject>of() : batch.puts()) {
+            // The claim refuses an object of another target, with or without consent.
+            if (found.contains(object.key())
+                    && !drift.mayTakeOver(target, object.key())
+                    && ledgers.owner(object.key())
+                            .filter(owner -> !owner.equals(target) && ledgers.of(owner).knows(object.key()))
+                            .isEmpty()) {
+                var refusal = new BackendRefusedException(object.key()
+                        + " is held back, because somebody else has made it. Remove it from the configuration, or let an"
+                        + " administrator take it over: trimtab drift " + target + " --correct --allow-effects take-over");
+                if (!parts.stop(object.key(), object.origin(), refusal)) {
+                    throw refusal;
+                }
+            }
+        }
+        parts.throwIfAny();
     }
 
     /**

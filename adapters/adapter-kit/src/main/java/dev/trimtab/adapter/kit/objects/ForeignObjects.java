@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.kit.objects;
 
+import java.util.Collection;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.BackendException;
@@ -21,12 +22,17 @@ final class ForeignObjects {
         this.client = client;
     }
 
-    /** What others have at an endpoint under the names of objects that are about to be sent. */
-    Map<ObjectKey, ObjectNode> found(Ledger ledger, URI endpoint, List<WantedObject> puts) throws BackendException {
-        List<WantedObject> unknown = puts.stream()
+    /** Those of some objects under whose names others may have something. */
+    static List<WantedObject> unknown(Ledger ledger, Collection<WantedObject> objects) {
+        return objects.stream()
                 .filter(object -> object.key().kind().isReadable()
                         && (!ledger.knows(object.key()) || ledger.isGone(object.key())))
                 .toList();
+    }
+
+    /** What others have at an endpoint under the names of objects that are about to be sent. */
+    Map<ObjectKey, ObjectNode> found(Ledger ledger, URI endpoint, List<WantedObject> puts) throws BackendException {
+        List<WantedObject> unknown = unknown(ledger, puts);
         Map<ObjectKey, ObjectNode> found = new HashMap<>();
         if (!unknown.isEmpty()) {
             client.find(endpoint, unknown).forEach((key, body) -> {

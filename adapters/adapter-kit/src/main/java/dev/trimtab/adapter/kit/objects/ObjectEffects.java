@@ -2,124 +2,118 @@ package dev.trimtab.adapter.kit.objects;
 
 import dev.trimtab.adapter.kit.Configuration;
 import dev.trimtab.adapter.kit.DestructiveEffect;
+import dev.trimtab.adapter.kit.DestructiveEffect.Kind;
 import dev.trimtab.adapter.kit.EffectAnalyzer;
-import dev.trimtab.adapter.kit.Forecast;
-import dev.trimtab.adapter.kit.Remark;
-import dev.trimtab.adapter.kit.internal.Splice;
+import dev.trimtab.adapter.kit.Provenance;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
-import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.function.Function;
+import java.util.stream.Stream;
 
-/** Finds what a change does to each object, and asks the client what that destroys or endangers. Thread-safe. */
-final class ObjectEffects implements EffectAnalyzer {
-    private final SharedClient client;
-    private final Ledgers ledgers;
-    private final Function<TargetId, Translator> translators;
+/**
+ * Derives the destructive effects of a change from its plan. Each deleted object is one, unless an undo brings it back whole, and so is each
+ * object of somebody else that is written. The adapter may only word them better, or add to them. Thread-safe. Source: ADR 239.
+ *
+ * @param words takes the place of the client's effects
+ */
+record ObjectEffects(ObjectChanges plans, Optional<EffectAnalyzer> words, Lookout lookout) implements EffectAnalyzer {
+    private static final Set<Kind> DESTROYING = Set.of(Kind.DELETE, Kind.UNINSTALL, Kind.REPLACE);
 
-    ObjectEffects(SharedClient client, Ledgers ledgers, Function<TargetId, Translator> translators) {
-        this.client = client;
-        this.ledgers = ledgers;
-        this.translators = translators;
+    @Override
+    public boolean decidesTakeOvers() {
+        return plans.client().decidesTakeOvers();
     }
 
     @Override
     public List<DestructiveEffect> effects(TargetId target, Configuration before, Configuration after, boolean isUndo) {
-        Translator.Transition transition = translators.apply(target).transition(before.json(), after.json());
-        List<ObjectChange> changes = changes(target, transition.before(), transition.after(), isUndo);
-        return changes.isEmpty() ? List.of() : client.forTarget(target).effects(changes);
+        return effects(target, before, after, isUndo, Scope.CHANGE);
     }
 
-    Forecast forecast(TargetId target, Configuration before, Configuration after, boolean isUndo) {
-        Translator translator = translators.apply(target);
-        List<Remark> old = new ArrayList<>();
-        List<Remark> now = new ArrayList<>();
-        List<ObjectChange> changes =
-                changes(target, translator.preview(before.json(), old), translator.preview(after.json(), now), isUndo);
-        return new Forecast(old, now, client.forTarget(target).warnings(changes));
-    }
-
-    private List<ObjectChange> changes(
-            TargetId target, Map<URI, SystemContent> old, Map<URI, SystemContent> now, boolean isUndo) {
-        Ledger ledger = ledgers.of(target);
-        Set<URI> systems = new TreeSet<>(old.keySet());
-        systems.addAll(now.keySet());
-        if (old.containsKey(Wanted.UNKNOWN)) {
-            systems.addAll(ledger.presentSystems());
-        }
-        List<ObjectChange> changes = new ArrayList<>();
-        for (URI system : systems) {
-            SystemContent content = now.getOrDefault(system, SystemContent.NOTHING);
-            if (content.violations().isEmpty()) { // otherwise it gets nothing of the change
-                var difference = new Difference(held(old, system, ledger), content.objects());
-                difference.keep(now.getOrDefault(Wanted.UNKNOWN, SystemContent.NOTHING));
-                changes.addAll(difference.changes(ledger, isUndo));
-            }
-        }
-        return client.usesProxies() ? Reroute.merge(changes) : changes;
-    }
-
-    /** A system that got nothing of a configuration, or not all, still has what it accepted before. */
-    private static List<WantedObject> held(Map<URI, SystemContent> translated, URI system, Ledger ledger) {
-        SystemContent content = translated.getOrDefault(system, SystemContent.NOTHING);
-        return content.violations().isEmpty() && !translated.containsKey(Wanted.UNKNOWN)
-                ? content.objects()
-                : ledger.settled(system);
-    }
-
-    /** The objects of one system that are not the same before and after. */
-    private final class Difference {
-        private final Map<ObjectKey, WantedObject> before = new TreeMap<>();
-        private final List<WantedObject> after;
-
-        Difference(List<WantedObject> allBefore, List<WantedObject> allAfter) {
-            Splice splice = Splice.between(allBefore, allAfter);
-            List<WantedObject> old = splice.middle(allBefore);
-            List<WantedObject> now = splice.middle(allAfter);
-            after = Goal.since(old, now, Set.of(), Optional.empty()).objects();
-            Goal.since(now, old, Set.of(), Optional.empty())
-                    .objects()
-                    .forEach(object -> before.put(object.key(), object));
-        }
-
-        /** What is made of nodes that cannot be translated stays. */
-        void keep(SystemContent untranslated) {
-            before.values().removeIf(object -> untranslated.serves(object.origin()));
-        }
-
-        List<ObjectChange> changes(Ledger ledger, boolean isUndo) {
-            Map<ObjectKey, Path> movable = new HashMap<>();
-            before.values().stream()
-                    .filter(object -> client.movesInPlace(object.key().kind()))
-                    .forEach(object -> movable.put(object.key(), object.origin()));
-            Map<ObjectKey, WantedObject> moved = new HashMap<>();
-            Moves.of(movable, after).to().forEach((from, to) -> moved.put(to, before.remove(from)));
-            List<ObjectChange> changes = new ArrayList<>();
-            for (WantedObject object : after) {
-                WantedObject old =
-                        moved.containsKey(object.key()) ? moved.get(object.key()) : before.remove(object.key());
-                if (old == null) {
-                    changes.add(new ObjectChange.Added(object));
-                } else if (!old.body().equals(object.body())) {
-                    changes.add(new ObjectChange.Updated(old, object));
+    @Override
+    public List<DestructiveEffect> effects(
+            TargetId target, Configuration before, Configuration after, boolean isUndo, Scope scope) {
+        boolean destroys = plans.client().hasDestructiveEffects();
+        SystemClient client = plans.client().forTarget(target);
+        Translator.Transition transition = plans.translators().apply(target).transition(before.json(), after.json());
+        List<ObjectChange> changes = plans.of(target, transition, isUndo);
+        List<DestructiveEffect> worded = words.map(own -> own.effects(target, before, after, isUndo))
+                .orElseGet(() -> changes.isEmpty() || !destroys ? List.of() : client.effects(changes));
+        Map<ObjectKey, WantedObject> lost = new LinkedHashMap<>();
+        Map<ObjectKey, WantedObject> added = new LinkedHashMap<>();
+        for (List<ObjectChange> some : scope == Scope.CHANGE
+                ? List.of(changes)
+                : List.of(changes, plans.fromLedger(target, transition.after(), isUndo))) {
+            client.deletions(some).stream()
+                    .filter(one -> destroys && isLoss(client, one))
+                    .forEach(one -> lost.putIfAbsent(one.before().key(), one.before()));
+            for (ObjectChange change : some) {
+                if (change instanceof ObjectChange.Added(WantedObject object) && !decidesTakeOvers()) {
+                    added.put(object.key(), object);
                 }
             }
-            for (WantedObject object : before.values()) {
-                Ownership ownership = ledger.ownershipBefore(object, movable.containsKey(object.key()));
-                changes.add(
-                        ownership.provenance().isDeletedOnRemoval(isUndo)
-                                ? new ObjectChange.Deleted(object, ownership)
-                                : new ObjectChange.Released(object));
-            }
-            return changes;
         }
+        Lookout.Seen seen = lookout.look(target, transition.after(), !lost.isEmpty(), added.values());
+        lost.keySet().removeAll(seen.rerouted());
+        return Stream.concat(losses(worded, lost.values()), seen.takeOvers().stream())
+                .toList();
+    }
+
+    /** What somebody else has made may have more in it than the adapter knows of. */
+    private boolean isLoss(SystemClient client, ObjectChange.Deleted deleted) {
+        ObjectKind kind = deleted.before().key().kind();
+        return kind.isReadable()
+                && client.canDelete(kind)
+                && (!client.isRestorable(kind)
+                        || (deleted.ownership().provenance() == Provenance.ADOPTED && !decidesTakeOvers()));
+    }
+
+    /** Gives each lost object to the nearest of the adapter's effects at or above its node, or else an effect of its own. */
+    private static Stream<DestructiveEffect> losses(List<DestructiveEffect> worded, Iterable<WantedObject> lost) {
+        Map<Path, List<String>> objects = new HashMap<>();
+        worded.stream()
+                .filter(effect -> DESTROYING.contains(effect.kind()))
+                .forEach(effect -> objects.put(effect.path(), new ArrayList<>()));
+        List<DestructiveEffect> derived = new ArrayList<>();
+        for (WantedObject object : lost) {
+            Path node = object.origin();
+            while (!node.isRoot() && !objects.containsKey(node)) {
+                node = node.parent();
+            }
+            String name = object.key().toString();
+            List<String> named = objects.get(node);
+            if (named != null) {
+                named.add(name);
+            } else {
+                derived.add(effect(object, Kind.DELETE, "deletes the %s, with all that an undo cannot bring back"));
+            }
+        }
+        return Stream.concat(
+                worded.stream()
+                        .map(one -> DESTROYING.contains(one.kind()) && one.objects().isEmpty()
+                                ? new DestructiveEffect(
+                                        one.system(),
+                                        one.kind(),
+                                        one.path(),
+                                        one.text(),
+                                        objects.getOrDefault(one.path(), List.of()))
+                                : one),
+                derived.stream());
+    }
+
+    /** Returns an effect on one object. Its kind and name stand for {@code %s} in the text. */
+    static DestructiveEffect effect(WantedObject object, Kind kind, String text) {
+        ObjectKey key = object.key();
+        return new DestructiveEffect(
+                object.system().toString(),
+                kind,
+                object.origin(),
+                text.formatted(key.kind() + " '" + key.name() + "'"),
+                List.of(key.toString()));
     }
 }

@@ -250,16 +250,18 @@ public final class ObjectsBackend implements Backend {
 
     @Override
     public Optional<EffectAnalyzer> effectAnalyzer() {
-        return translation
-                .effectAnalyzer()
-                .or(() -> client.hasDestructiveEffects()
-                        ? Optional.of(new ObjectEffects(client, ledgers, translators::of))
-                        : Optional.empty());
+        if (!client.hasDestructiveEffects() && client.decidesTakeOvers()) {
+            return translation.effectAnalyzer();
+        }
+        return Optional.of(new ObjectEffects(
+                new ObjectChanges(client, ledgers, translators::of),
+                translation.effectAnalyzer(),
+                new Lookout(client, ledgers, recognizer, health)));
     }
 
     @Override
     public Forecast forecast(TargetId target, Configuration before, Configuration after, boolean isUndo) {
-        return new ObjectEffects(client, ledgers, translators::of).forecast(target, before, after, isUndo);
+        return new ObjectChanges(client, ledgers, translators::of).forecast(target, before, after, isUndo);
     }
 
     @Override

@@ -15,7 +15,7 @@ import java.util.Map;
  *
  * <ul>
  *   <li>{@link ClientComparison}: drift, and which values are secret
- *   <li>{@link ClientRemoval}: objects that cannot be deleted, and late requests
+ *   <li>{@link ClientRemoval}: deletions that need no consent, objects that cannot be deleted, and late requests
  *   <li>{@link ClientPreview}: destructive effects and previews
  *   <li>{@link ClientBatches}: transactions of the system
  *   <li>{@link ClientReadiness}: objects that are accepted and not yet in service

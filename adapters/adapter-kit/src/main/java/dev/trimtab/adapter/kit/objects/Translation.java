@@ -58,8 +58,8 @@ public interface Translation {
     }
 
     /**
-     * Names destructive effects from two configurations alone, which is quicker than comparing their objects. It takes the place of
-     * {@linkplain SystemClient#effects the client's effects}.
+     * Names destructive effects in the terms of two configurations, in place of {@linkplain SystemClient#effects the client's effects}. The
+     * kit adds the deletions that these do not stand for.
      */
     default Optional<EffectAnalyzer> effectAnalyzer() {
         return Optional.empty();

@@ -243,13 +243,13 @@ class OwnershipContractTest {
 
         @Override
         public boolean hasDestructiveEffects() {
-            return true;
+            return fault != Fault.NAMES_NOTHING;
         }
 
         @Override
         public List<DestructiveEffect> effects(List<ObjectChange> changes) {
             return changes.stream()
-                    .filter(change -> fault != Fault.NAMES_NOTHING && change instanceof ObjectChange.Deleted)
+                    .filter(change -> change instanceof ObjectChange.Deleted)
                     .map(ObjectChange.Deleted.class::cast)
                     .map(deleted -> new DestructiveEffect(
                             SERVER.toString(),

@@ -77,17 +77,29 @@ class ColleaguesTest {
     }
 
     @Test
-    void deletingWhatSomebodyElseHasMadeIsAnEffect() throws BackendException {
+    void eachDeletionIsAnEffectButAnUndoReleasesWhatSomebodyElseHasMade() throws BackendException {
         registry.records.putAll(Map.of("theirs", 7, "same", 1));
         Map<String, Integer> all = Map.of("a", 1, "b", 1, "theirs", 1, "same", 1);
-        apply(all);
+        TakeOvers.apply(backend, LAB, Registry.configuration(all), REPORT);
         EffectAnalyzer analyzer = backend.effectAnalyzer().orElseThrow();
 
         assertThat(analyzer.effects(LAB, Registry.configuration(all), Registry.configuration(Map.of()), false))
-                .singleElement()
-                .satisfies(effect -> assertThat(effect.text()).contains("'theirs'", "somebody else"));
+                .map(effect -> effect.path().toString())
+                .containsExactly("/record[name=a]", "/record[name=b]", "/record[name=same]", "/record[name=theirs]");
         assertThat(analyzer.effects(LAB, Registry.configuration(all), Registry.configuration(Map.of()), true))
-                .isEmpty();
+                .map(effect -> effect.path().toString())
+                .containsExactly("/record[name=a]", "/record[name=b]");
+    }
+
+    @Test
+    void recordOfSomebodyElseIsNotWrittenWithoutConsentAndHoldsUpNoOther() {
+        registry.records.put("theirs", 7);
+
+        assertThatExceptionOfType(BackendRefusedException.class)
+                .isThrownBy(() -> apply(Map.of("a", 2, "b", 1, "theirs", 1)))
+                .withMessageContainingAll("'theirs'", "--correct --allow-effects take-over");
+
+        assertThat(registry.records).isEqualTo(Map.of("a", 2, "b", 1, "theirs", 7));
     }
 
     @Test

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>No colleague's value goes without being named. A failed read blocks no undo and no deletion.
  *   <li>"Applied" and "no differences" are true, and neither a look nor a restart writes.
  *   <li>There is no dead end, and a record that is gone holds up nothing else.
+ *   <li>No record is deleted or taken over that a consent did not name, but for one that a refused change has just made.
  * </ol>
  *
  * <p>A preview cannot name an edit that is made after it, so rule 4 does not cover an edit of a record whose change or correction is under way.
@@ -43,6 +44,8 @@ final class Judge {
 
     /** The records that were written since the last applied transaction, or may have been. */
     private final Set<String> unsettled = new TreeSet<>();
+
+    private final Set<String> consented = new TreeSet<>();
 
     private @Nullable Undoable undoable;
     private @Nullable Map<String, String> drift;
@@ -88,6 +91,10 @@ final class Judge {
             case Told.Compared compared -> {
                 require(written.isEmpty(), 5, "a comparison has written");
                 compared(compared.drift());
+            }
+            case Told.Consented(Set<String> effects) -> {
+                require(written.isEmpty(), 5, "the question for effects has written");
+                consented.addAll(effects);
             }
             case Told.ReadsFail(boolean fail) -> readsFail = fail;
             case Told.Restarted() -> require(written.isEmpty(), 5, "a restart has written");
@@ -149,6 +156,18 @@ final class Judge {
         List<Waiting> causes =
                 waiting.stream().filter(one -> one.edited().contains(name)).toList();
         require(value == null || whole.contains(name + value), 2, name + " gets a value that nobody has asked for");
+        require(
+                value != null || consented.contains("DELETE " + name) || !applied.containsKey(name),
+                7,
+                name + " is deleted without consent");
+        require(
+                old == null
+                        || applied.containsKey(name)
+                        || unsettled.contains(name)
+                        || consented.contains("TAKE_OVER " + name)
+                        || causes.stream().anyMatch(one -> one.told().kind() == Told.Kind.UNDO_OF_IMPORT),
+                7,
+                name + " is taken over without consent");
         boolean isRepair = value != null && (isCorrection || (corrects && causes.isEmpty()));
         require(
                 isRepair || !causes.isEmpty() || unsettled.contains(name),
@@ -220,6 +239,9 @@ final class Judge {
             }
             waiting.removeAll(sent);
             unsettled.clear();
+            if (waiting.isEmpty()) {
+                consented.clear();
+            }
             applied = goal;
         } else {
             checkHindered(answer, last.keySet(), goal, now);
@@ -275,11 +297,12 @@ final class Judge {
                     "a failed read blocks a change");
         }
         if (answer.result() == Told.Result.REFUSED && !answer.message().contains("locked")) {
-            require(answer.message().contains("'trimtab drift t --correct'"), 6, "a refusal gives no advice");
+            require(answer.message().contains("trimtab drift t --correct"), 6, "a refusal gives no advice");
             for (String name : edited) {
                 boolean isGone = goal.containsKey(name) && !system.containsKey(name) && !isAdded(name);
                 require(
                         isGone
+                                || answer.message().contains("'" + name + "' of http://registry is held back")
                                 || theirs.contains(name)
                                 || Objects.equals(goal.get(name), now.get(name))
                                 || waiting.stream().anyMatch(one -> one.told().kind() != Told.Kind.CHANGE),

@@ -6,6 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.InstanceOfAssertFactories.BOOLEAN;
 import static org.awaitility.Awaitility.await;
 
+import dev.trimtab.adapter.kit.ChangeInfo;
+import java.util.stream.Collectors;
+import java.util.Optional;
+import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -449,8 +453,16 @@ class ObjectsBackendTest {
         return (ObjectNode) house.at(pointer);
     }
 
+    /** The change has consent to take over the rooms and their lamps. */
     private void apply() throws BackendException {
-        backend.apply(HOUSE, new Configuration(house.deepCopy()));
+        Set<String> objects = house.findValuesAsText("name").stream()
+                .flatMap(name -> Stream.of(ONE, TWO)
+                        .flatMap(system -> Stream.of(ROOM, LAMP).map(kind -> new ObjectKey(kind, system, name).toString())))
+                .collect(Collectors.toSet());
+        backend.apply(
+                HOUSE,
+                new Configuration(house.deepCopy()),
+                new ChangeInfo(Optional.empty(), false, false, 0, Set.of(), false, false, objects));
     }
 
     private String status(URI system) {

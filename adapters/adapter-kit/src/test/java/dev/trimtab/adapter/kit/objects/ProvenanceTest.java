@@ -52,7 +52,7 @@ class ProvenanceTest {
         context = new FakeContext(MODEL, folder);
         systems.tamper(THEIRS, body("before"));
         backend = open();
-        backend.apply(LAB, hosts("ours", "theirs"));
+        TakeOvers.apply(backend, LAB, hosts("ours", "theirs"), ChangeInfo.NONE);
     }
 
     private ObjectsBackend open() throws IOException {

@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.kit.objects;
 
+import java.util.Set;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +44,9 @@ sealed interface Told {
      * @param drift by record; null if it is not known
      */
     record Compared(@Nullable Map<String, String> drift) implements Told {}
+
+    /** The user has consented to effects, such as {@code delete a}. That lasts until all that waits is applied. */
+    record Consented(Set<String> effects) implements Told {}
 
     /** The user asks for a correction. It is over with the first answer that is not pending. */
     record Correcting() implements Told {}

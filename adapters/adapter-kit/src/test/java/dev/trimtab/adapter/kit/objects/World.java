@@ -1,5 +1,8 @@
 package dev.trimtab.adapter.kit.objects;
 
+import java.util.LinkedHashSet;
+import dev.trimtab.adapter.kit.EffectAnalyzer;
+import dev.trimtab.adapter.kit.DestructiveEffect;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.ChangeInfo;
@@ -52,6 +55,9 @@ final class World {
     private int sent;
 
     private boolean isCorrecting;
+
+    /** The effects that have consent, of all that waits. */
+    private final Set<DestructiveEffect> allowed = new LinkedHashSet<>();
 
     private record Transaction(Kind kind, Map<String, Integer> before, Map<String, Integer> after) {
         boolean isUndo() {
@@ -159,6 +165,7 @@ final class World {
 
     boolean correct() {
         compare();
+        consent(configuration(), configuration(), false, EffectAnalyzer.Scope.CORRECTION);
         tell(new Told.Correcting());
         isCorrecting = true;
         send();
@@ -236,6 +243,7 @@ final class World {
             return false;
         }
         log.add(new Transaction(kind, configuration(), next));
+        consent(log.getLast().before(), next, log.getLast().isUndo(), EffectAnalyzer.Scope.CHANGE);
         String preview = applied < log.size() - 1
                 ? null
                 : look(() -> backend.preview(TARGET, Registry.configuration(next), marks(log.size())).stream()
@@ -244,6 +252,22 @@ final class World {
         tell(new Told.Committed(log.size() - 1, kind, undone, next, preview));
         send();
         return true;
+    }
+
+    /** The user consents to the effects that the kit names, but not to those that it does not know. */
+    private void consent(
+            Map<String, Integer> before, Map<String, Integer> after, boolean isUndo, EffectAnalyzer.Scope scope) {
+        List<DestructiveEffect> effects = look(() -> backend
+                .effectAnalyzer()
+                .orElseThrow()
+                .effects(TARGET, Registry.configuration(before), Registry.configuration(after), isUndo, scope)
+                .stream()
+                .filter(one -> one.kind() != DestructiveEffect.Kind.UNKNOWN)
+                .toList());
+        allowed.addAll(effects);
+        tell(new Told.Consented(effects.stream()
+                .map(one -> one.kind() + " " + one.path().elements().getLast().keys().get("name"))
+                .collect(Collectors.toSet())));
     }
 
     private boolean onlyReleases(Transaction transaction) {
@@ -274,6 +298,9 @@ final class World {
             }
             backend.apply(TARGET, Registry.configuration(log.get(end - 1).after()), marks(end));
             applied = end;
+            if (end == log.size()) {
+                allowed.clear();
+            }
             message = log.get(end - 1).isUndo() ? backend.remarks(TARGET).toString() : "";
         } catch (BackendException e) {
             result = e instanceof BackendRefusedException ? Result.REFUSED : Result.PENDING;
@@ -298,6 +325,6 @@ final class World {
             }
         }
         boolean undoesImport = !untried.isEmpty() && untried.stream().allMatch(this::onlyReleases);
-        return new ChangeInfo(Optional.empty(), isUndo, false, 0, deleted, !policy.equals("correct"), undoesImport);
+        return new ChangeInfo(Optional.empty(), isUndo, false, 0, deleted, !policy.equals("correct"), undoesImport).takingOver(List.copyOf(allowed));
     }
 }

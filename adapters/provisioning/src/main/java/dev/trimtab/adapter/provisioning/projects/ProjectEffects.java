@@ -44,20 +44,23 @@ final class ProjectEffects {
     }
 
     /** A project that moves to another cluster of the same API server, as in a renaming, is not deleted. */
-    List<DestructiveEffect> all() {
+    List<ObjectChange.Deleted> deletions() {
         Set<Place> kept = new HashSet<>();
         added.forEach(key -> kept.add(place(key, key.name())));
+        return deleted.stream()
+                .filter(one -> !kept.contains(place(one.before().key(), one.before().key().name()))
+                        && one.ownership()
+                                .original()
+                                .filter(ProjectEffects::isOfOthers)
+                                .isEmpty())
+                .toList();
+    }
+
+    List<DestructiveEffect> all() {
         Set<Place> namespaces = new HashSet<>();
         List<DestructiveEffect> effects = new ArrayList<>();
-        for (ObjectChange.Deleted one : deleted) { // namespaces come first
+        for (ObjectChange.Deleted one : deletions()) { // namespaces come first
             ObjectKey key = one.before().key();
-            if (kept.contains(place(key, key.name()))
-                    || one.ownership()
-                            .original()
-                            .filter(ProjectEffects::isOfOthers)
-                            .isPresent()) {
-                continue;
-            }
             if (key.kind().equals(ProjectObjects.NAMESPACE)) {
                 namespaces.add(place(key, key.name()));
                 effects.add(effect(one, "namespace", "with everything in it: workloads, secrets and volume claims"));

@@ -61,6 +61,18 @@ final class ProjectsClient implements SystemClient {
                 ProjectObjects.BINDING);
     }
 
+    /** It writes no object that lacks its labels. */
+    @Override
+    public boolean decidesTakeOvers() {
+        return true;
+    }
+
+    /** A namespace holds data, and an account has tokens. */
+    @Override
+    public boolean isRestorable(ObjectKind kind) {
+        return !kind.equals(ProjectObjects.NAMESPACE) && !kind.equals(ProjectObjects.ACCOUNT);
+    }
+
     @Override
     public void attach(ClientContext attached) {
         context = attached;
@@ -68,6 +80,11 @@ final class ProjectsClient implements SystemClient {
 
     private ClientContext context() {
         return Objects.requireNonNull(context);
+    }
+
+    @Override
+    public List<ObjectChange.Deleted> deletions(List<ObjectChange> changes) {
+        return new ProjectEffects(clusters, changes).deletions();
     }
 
     @Override

@@ -43,6 +43,8 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodes;
 public final class TargetCatalog {
     public static final Path TARGETS = Path.parse("/system/targets/target");
 
+    public static final String HIDDEN_EFFECTS = "allow-hidden-effects";
+
     private static final Set<Path> MODEL = Set.of(Path.parse("/model"), Path.parse("/version"));
 
     /** The settings of each entry, by its identity. Each check of a transaction asks for the same ones. */
@@ -71,6 +73,13 @@ public final class TargetCatalog {
                 .flatMap(entry -> NormalizedNodes.getDirectChild(entry, quotaLeaf))
                 .map(leaf -> OptionalLong.of(((Number) leaf.body()).longValue() << 20))
                 .orElse(OptionalLong.empty());
+    }
+
+    /** The kinds of effects at hidden places that every change of a target may have. */
+    public List<String> hiddenEffects(TargetId target, @Nullable NormalizedNode root) {
+        return list.find(keys(target), root)
+                .map(leaves -> all(leaves, "/" + HIDDEN_EFFECTS))
+                .orElse(List.of());
     }
 
     private static Map<String, String> keys(TargetId target) {

@@ -112,7 +112,7 @@ record HealthChecks(Kernel kernel, Subjects subjects) {
         });
         result.effects().stream()
                 .filter(effect -> effect.kind() != DestructiveEffect.Kind.OVERWRITE) // the undo gives that value back
-                .filter(effect -> !tried.reversible().contains(effect))
+                .filter(effect -> !effect.isReversible() && !tried.reversible().contains(effect))
                 .findFirst()
                 .ifPresent(effect -> {
                     throw refusal("an undo could not repair its effect at " + effect.target() + ": " + effect.text());

@@ -1,7 +1,9 @@
 package dev.trimtab.feature.services;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.trimtab.core.transaction.TestServer;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Consent;
 import dev.trimtab.core.command.DestructiveEffect;
@@ -23,20 +25,28 @@ final class HiddenEffectsTest {
             var delete = new Command(Lab.ALICE, List.of(Lab.delete("acme", "/net[name=a]")));
 
             assertThat(List.of(
-                            lab.transactions.commit(delete.asDryRun()).effects(),
+                            lab.transactions.tryOut(delete).effects(),
                             lab.transactions
                                     .previews()
                                     .effects(
                                             Lab.ALICE,
-                                            lab.transactions.previews().preview(delete)),
-                            lab.transactions
-                                    .commit(delete.allowing(Consent.of(DestructiveEffect.Kind.DELETE)))
-                                    .effects()))
+                                            lab.transactions.previews().preview(delete))))
                     .allSatisfy(effects -> assertThat(effects)
                             .singleElement()
                             .asString()
-                            .contains("acme", "a destructive effect")
+                            .contains("acme", "kind=unknown", "its owner has to accept")
                             .doesNotContain("core"));
+            for (Command command : List.of(delete.asDryRun(), delete.allowing(Consent.of(DestructiveEffect.Kind.DELETE)))) {
+                assertThatThrownBy(() -> lab.transactions.commit(command))
+                        .hasMessageContaining("target[name=acme]/allow-hidden-effects' --add delete")
+                        .hasMessageNotContaining("core");
+            }
+
+            lab.commit(TestServer.update(
+                    TargetId.SYSTEM, "/system/targets/target[name=acme]/allow-hidden-effects", "[\"delete\"]"));
+
+            assertThat(lab.transactions.commit(delete.asDryRun()).effects()).isEmpty();
+            assertThat(lab.transactions.commit(delete).index()).isPositive();
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.gnmi;
 
+import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.codec.SetExtension;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
@@ -74,9 +75,15 @@ record AdapterClient(TargetId target, GnmiConnection connection, SetSender sets,
         }
     }
 
-    Optional<List<SystemEffect>> effects(String base, BackendChange toBefore, BackendChange change, boolean isUndo)
+    Optional<List<SystemEffect>> effects(String base, BackendChange toBefore, BackendChange change, boolean isUndo, Backend.Scope scope)
             throws BackendRefusedException, BackendUnavailableException {
-        return new GnmiEffects(connection).effects(question(base, toBefore, change, isUndo));
+        return new GnmiEffects(connection).effects(question(base, toBefore, change, isUndo).toBuilder()
+                .setScope(switch (scope) {
+                    case CHANGE -> EffectsRequest.Scope.SCOPE_UNSPECIFIED;
+                    case CORRECTION -> EffectsRequest.Scope.SCOPE_CORRECTION;
+                    case MIGRATION -> EffectsRequest.Scope.SCOPE_MIGRATION;
+                })
+                .build());
     }
 
     Optional<Forecast> forecast(String base, BackendChange toBefore, BackendChange change, boolean isUndo)

@@ -316,9 +316,9 @@ final class GnmiBackend implements Backend {
 
     @Override
     public Optional<List<SystemEffect>> effects(
-            String base, BackendChange toBefore, BackendChange change, boolean isUndo)
+            String base, BackendChange toBefore, BackendChange change, boolean isUndo, Scope scope)
             throws BackendRefusedException, BackendUnavailableException {
-        return adapter.effects(base, toBefore, change, isUndo);
+        return adapter.effects(base, toBefore, change, isUndo, scope);
     }
 
     @Override

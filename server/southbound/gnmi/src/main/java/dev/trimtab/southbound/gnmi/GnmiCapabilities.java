@@ -101,7 +101,8 @@ final class GnmiCapabilities {
                             told.getPreview(),
                             told.getEffects(),
                             told.getDefersEffects(),
-                            told.getDeliveries()))
+                            told.getDeliveries(),
+ told.getDecidesTakeOvers()))
                     .orElse(Features.NONE);
             announced = SetExtension.features(answer.getExtensionList()).orElse(AdapterFeatures.getDefaultInstance());
             actions = GnmiActions.offered(answer);

@@ -25,7 +25,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Asks an adapter for the destructive effects and the accounting of a change. */
 record GnmiEffects(GnmiConnection connection) {
-    /** A commit waits for this answer. The adapter calls no system for it, but may have to read a whole configuration. */
+    /** A commit waits for this answer. The adapter reads its systems for five seconds at most, but may have to translate a whole configuration. */
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     /** Empty if the adapter does not remember the request's base. */
@@ -85,6 +85,6 @@ record GnmiEffects(GnmiConnection connection) {
                 .filter(known -> known.toString().equals(told.getKind()))
                 .findFirst()
                 .orElse(Kind.UNKNOWN);
-        return new SystemEffect(told.getSystem(), kind, Path.parse(told.getPath()), told.getText());
+        return new SystemEffect(told.getSystem(), kind, Path.parse(told.getPath()), told.getText(), told.getObjectsList());
     }
 }

@@ -52,6 +52,14 @@ final class ServicesOfferCommand implements Callable<Integer> {
                     "a group that may change the instances. Without --user and --group, the enterprise's administrators and operators may change them")
     private List<String> groups = List.of();
 
+    @Option(
+            names = "--allow-hidden-effects",
+            paramLabel = "KINDS",
+            split = ",",
+            description =
+                    "accepts these kinds of destructive effects for the enterprise's users, at the targets that they may not read")
+    private List<String> hiddenEffects = List.of();
+
     private final ServerOptions server;
 
     private final ChangeOptions options = new ChangeOptions();
@@ -81,10 +89,11 @@ final class ServicesOfferCommand implements Callable<Integer> {
         boolean isNew = !ServiceList.targets(service).contains(target);
         String operation = isNew ? "create" : "update";
         var change = new SystemChange();
-        ArrayNode all = change.add(operation, SystemChange.entry("target", target))
+        ObjectNode entry = change.add(operation, SystemChange.entry("target", target))
                 .put("model", model)
-                .put("version", service.version())
-                .putArray("label");
+                .put("version", service.version());
+        hiddenEffects.forEach(kind -> entry.withArrayProperty("allow-hidden-effects").add(kind));
+        ArrayNode all = entry.putArray("label");
         all.addObject().put("name", "enterprise").put("value", enterprise);
         labels.forEach((key, value) -> all.addObject().put("name", key).put("value", value));
         boolean namesPeople = !users.isEmpty() || !groups.isEmpty();
