@@ -68,6 +68,11 @@ final class RadioClient implements SystemClient {
     }
 
     @Override
+    public boolean isRestorable(ObjectKind kind) {
+        return true;
+    }
+
+    @Override
     public boolean canDelete(ObjectKind kind) {
         return true;
     }

@@ -142,10 +142,11 @@ final class ConsentGate {
             throws BackendRefusedException, BackendUnavailableException {
         TargetSnapshot next = consents.next();
         TargetSnapshot confirmed = context.sent().confirmed().orElseGet(() -> Nodes.empty(next));
+        boolean isWhole = isCorrection || context.sent().confirmed().isEmpty();
         Set<DestructiveEffect> all = new LinkedHashSet<>(
                 confirmed.model().equals(next.model())
                         ? consents.effects(
-                                confirmed, next, isUndo, isCorrection ? Backend.Scope.CORRECTION : Backend.Scope.CHANGE)
+                                confirmed, next, isUndo, isWhole ? Backend.Scope.CORRECTION : Backend.Scope.CHANGE)
                         : consents.effects(consents.asOf(0, consents.changes()), next, isUndo, Backend.Scope.MIGRATION));
         TargetSnapshot tried = context.sent().unconfirmed().reversed().stream()
                 .filter(one -> one.revision().compareTo(next.revision()) < 0)

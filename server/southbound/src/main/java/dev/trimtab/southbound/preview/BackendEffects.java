@@ -165,7 +165,15 @@ public final class BackendEffects implements EffectSource {
     public List<DestructiveEffect> ofRemoval(TargetSnapshot present, boolean isUndo, boolean isUnconfirmed) {
         return controllers.apply(present.target()).stream()
                 .filter(backend -> backend.connection().deletesOnRemoval())
-                .flatMap(backend -> ask(backend, present, null, isUndo, isUnconfirmed).stream())
+                // The adapter still has what a waiting change has removed from the configuration.
+                .flatMap(backend -> Stream.concat(
+                                Stream.of(present),
+                                backend.confirmed()
+                                        .filter(given -> given.model().equals(present.model())
+                                                && !given.revision().equals(present.revision()))
+                                        .stream())
+                        .flatMap(held -> ask(backend, held, null, isUndo, isUnconfirmed).stream()))
+                .distinct()
                 .toList();
     }
 

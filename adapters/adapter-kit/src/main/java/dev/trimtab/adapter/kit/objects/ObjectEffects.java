@@ -67,8 +67,7 @@ record ObjectEffects(ObjectChanges plans, Optional<EffectAnalyzer> words, Lookou
     /** What somebody else has made may have more in it than the adapter knows of. */
     private boolean isLoss(SystemClient client, ObjectChange.Deleted deleted) {
         ObjectKind kind = deleted.before().key().kind();
-        return kind.isReadable()
-                && client.canDelete(kind)
+        return client.canDelete(kind)
                 && (!client.isRestorable(kind)
                         || (deleted.ownership().provenance() == Provenance.ADOPTED && !decidesTakeOvers()));
     }
