@@ -217,9 +217,10 @@ paths:
       x-right: administers
       tags: [git]
       summary: Resume delivery and write-back for a target that a recovery did not restore
-      description: Its backends and its repository get its current configuration.
+      description: Its backends and its repository get its current configuration, and lose the rest. That is an effect of the kind `delete`.
       parameters:
         - {name: empty, in: query, description: Whether the target may be empty. They then lose its configuration., schema: {type: boolean}}
+        - {$ref: '#/components/parameters/allow-effects'}
       responses:
         <<: *read-one
         '204':

@@ -75,6 +75,46 @@ class ApplyTest {
     }
 
     @Test
+    void onlyTheOptionOrAnAnswerAllowsEffects() throws IOException {
+        server.answer(PLAN, 200, """
+                {"changed": true, "targets": [], "effects": [
+                  {"target": "acme", "backend": "default", "system": "", "kind": "uninstall", "path": "/", "text": "uninstalls web"}]}""");
+
+        apply(place, "one.yaml", "--yes", "--allow-effects", "interrupt");
+        assertThat(server.lines()).endsWith(COMMIT + "?allow-effects=interrupt");
+
+        apply(place.withInput("y\n"), "one.yaml");
+        assertThat(server.lines()).endsWith(COMMIT + "?allow-effects=uninstall");
+    }
+
+    @Test
+    void yesCommitsNothingThatABackendWouldRefuse() throws IOException {
+        server.answer(PLAN, 200, """
+                {"changed": true, "targets": [], "previews": [
+                  {"target": "acme", "backend": "default", "system": "", "outcome": "refused", "text": "no such port"}]}""");
+
+        CommandRun run = apply(place, "one.yaml", "--yes", "-o", "json");
+
+        assertThat(run.code()).isEqualTo(1);
+        assertThat(run.err()).contains("nothing was changed", "would refuse the change: no such port");
+        assertThat(server.lines()).doesNotContain(COMMIT);
+        assertThat(apply(place.withInput("y\n"), "one.yaml").code()).isZero();
+    }
+
+    @Test
+    void yesOverwritesNothingThatThePreviewHasFoundAtADevice() throws IOException {
+        server.answer(PLAN, 200, """
+                {"changed": true, "targets": [], "previews": [{"target": "acme", "backend": "default", "system": "",
+                  "outcome": "change", "text": "! /a", "conflicts": [{"path": "/a"}]}]}""");
+
+        assertThat(apply(place, "one.yaml", "--yes").err()).contains("--allow-effects overwrite");
+        assertThat(server.lines()).endsWith(PLAN);
+
+        apply(place, "one.yaml", "--yes", "--allow-effects", "overwrite");
+        assertThat(server.lines()).endsWith(COMMIT + "?allow-effects=overwrite");
+    }
+
+    @Test
     void firstChangeAfterARestoreExpectsTheRevisionBeforeTheJump() throws IOException {
         server.answer(PLAN, 200, """
                 {"changed": true, "targets": [{"target": "acme", "revision": 3153600000000, "previous-revision": 4, "edits": []}]}""");

@@ -1,5 +1,6 @@
 package dev.trimtab.cli.common;
 
+import java.io.IOException;
 import dev.trimtab.client.Answer;
 import dev.trimtab.client.ApiClient;
 import dev.trimtab.client.ApiRequest;
@@ -51,8 +52,7 @@ public final class ChangeOptions extends Arguments {
             "--propose",
             "opens a change request for another user to commit, and commits nothing. See 'trimtab requests'");
 
-    private final Supplier<Boolean> yes = flag(
-            "-y, --yes", "does not ask for confirmation, and allows the destructive effects that the preview lists");
+    private final Supplier<Boolean> yes = flag("-y, --yes", ConsentOption.YES);
     private final ConsentOption consent = options(new ConsentOption());
     private boolean leavesDrift;
 
@@ -65,12 +65,9 @@ public final class ChangeOptions extends Arguments {
         return noOverwrite.get() ? request.query("no-overwrite", "true") : request;
     }
 
-    /** Allows what a preview lists: its effects, and the values of others that it has found at devices. */
-    void agreeTo(ApiChangeDto preview) {
-        consent.agreeTo(preview.effectsOrEmpty());
-        if (overwrites(preview) && !leavesDrift) {
-            consent.agreeToOverwrite();
-        }
+    /** As {@link ConsentOption#confirms}. */
+    boolean confirms(Terminal terminal, ApiChangeDto preview) throws IOException {
+        return consent.confirms(terminal, yes(), "Make this change?", preview, overwrites(preview) && !leavesDrift);
     }
 
     /** Notes that the change goes out in waves. They leave a target with drift as it is, unless the option itself allows to overwrite. */
@@ -101,12 +98,12 @@ public final class ChangeOptions extends Arguments {
 
     /** Sends a change with everything that the options ask for. */
     public Answer send(ApiClient api, ApiRequest request) {
-        return consent.send(api, apply(request), yes());
+        return api.send(consent.addTo(apply(request)));
     }
 
     /** Sends the request that starts a rollout or a verified change. */
     public Answer start(ApiClient api, ApiRequest request) {
-        return consent.send(api, guarded(identified(request)), yes());
+        return api.send(consent.addTo(guarded(identified(request))));
     }
 
     boolean yes() {

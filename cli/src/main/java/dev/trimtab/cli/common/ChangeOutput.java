@@ -67,13 +67,12 @@ public final class ChangeOutput extends Arguments {
     /** Makes a change and gives the exit code. A person at a terminal is asked first if it overwrites or destroys something. */
     public int make(ApiClient api, ApiRequest request, ChangeOptions options) throws IOException {
         ApiChangeDto preview =
-                terminal.isInteractive() && !options.dryRun() && !options.yes() ? preview(api, request, options) : null;
-        if (preview != null && !options.allows(preview)) {
-            show(printer.harm(preview));
-            if (!agrees()) {
+                (terminal.isInteractive() || options.yes()) && !options.dryRun() ? preview(api, request, options) : null;
+        if (preview != null && (options.yes() || !options.allows(preview))) {
+            show(options.yes() ? List.of() : printer.harm(preview));
+            if (!options.confirms(terminal, preview)) {
                 return ExitCode.REFUSED;
             }
-            options.agreeTo(preview);
         }
         return print(options.send(api, request), options);
     }
@@ -93,15 +92,6 @@ public final class ChangeOutput extends Arguments {
             }
             return null;
         }
-    }
-
-    /** Asks whether to make the change that has been shown. */
-    boolean agrees() throws IOException {
-        boolean agrees = terminal.agrees("Make this change?");
-        if (!agrees) {
-            terminal.err().println("trimtab: nothing was changed");
-        }
-        return agrees;
     }
 
     /** Prints the answer and gives the exit code. */

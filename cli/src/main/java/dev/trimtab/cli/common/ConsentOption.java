@@ -1,5 +1,10 @@
 package dev.trimtab.cli.common;
 
+import dev.trimtab.contract.common.ApiChangeDto;
+import dev.trimtab.cli.text.ChangeText;
+import dev.trimtab.cli.text.Plain;
+import java.util.Optional;
+import java.io.IOException;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.cli.client.Call;
 import dev.trimtab.client.Answer;
@@ -15,7 +20,11 @@ import java.util.function.Supplier;
 
 /** {@code --allow-effects}, together with the effects that a person has agreed to during one command. */
 public final class ConsentOption extends Arguments {
+    /** The description of {@code --yes}. */
+    public static final String YES = "skips the question. Destructive effects still need --allow-effects";
+
     static final String NAME = "allow-effects";
+    static final String OVERWRITE = "overwrite";
     private static final List<String> KINDS = List.of(
             "uninstall",
             "delete",
@@ -32,22 +41,57 @@ public final class ConsentOption extends Arguments {
             "allows these kinds of destructive effects, separated by commas: " + String.join(", ", KINDS),
             KINDS);
     private final Set<String> agreed = new LinkedHashSet<>();
-    private boolean hasPreview;
 
     /** The kinds with which a refused request would pass; empty if it was refused for another reason. */
     static List<String> needed(Problem refusal) {
         return refusal.document().path(NAME).valueStream().map(JsonNode::asText).toList();
     }
 
-    /** Allows the effects of a preview, and no others that appear after it. */
+    /** Allows the effects that a person has seen and accepted, and no others that appear afterwards. */
     public void agreeTo(List<ApiEffectDto> effects) {
         effects.forEach(effect -> agreed.add(effect.kind()));
-        hasPreview = true;
     }
 
-    /** Allows to overwrite the values of others that a preview has shown. */
-    void agreeToOverwrite() {
-        agreed.add("overwrite");
+    /**
+     * Asks whether to make a change whose preview has been shown. The answer allows the preview's effects. {@code --yes} skips the question,
+     * allows nothing, and does not commit what a backend would refuse.
+     *
+     * @param overwrites whether the change replaces the values of others that the preview has found at devices
+     */
+    public boolean confirms(Terminal terminal, boolean yes, String question, ApiChangeDto preview, boolean overwrites)
+            throws IOException {
+        if (yes) {
+            obstacle(preview, overwrites)
+                    .ifPresent(text -> terminal.err().println("trimtab: refused, nothing was changed: " + text));
+            return obstacle(preview, overwrites).isEmpty();
+        }
+        if (!terminal.agrees(question)) {
+            terminal.err().println("trimtab: nothing was changed");
+            return false;
+        }
+        agreeTo(preview.effectsOrEmpty());
+        if (overwrites) {
+            agreed.add(OVERWRITE);
+        }
+        return true;
+    }
+
+    /** The server refuses the effects that it lists, and knows the standing consents. So only the other obstacles are named here. */
+    private Optional<String> obstacle(ApiChangeDto preview, boolean overwrites) {
+        return preview.previewsOrEmpty().stream()
+                .filter(one -> one.outcome().equals("refused"))
+                .findFirst()
+                .map(one -> Plain.line(
+                        "the backend of {} would refuse the change: {}. To commit it all the same, leave out --yes",
+                        one.target(),
+                        one.text().strip()))
+                .or(() -> Optional.of(
+                                "the change overwrites values that somebody else has set at a device. To accept that, add: --"
+                                        + NAME + " " + OVERWRITE)
+                        .filter(_ -> overwrites
+                                && !allowsAll(List.of(OVERWRITE))
+                                && preview.effectsOrEmpty().stream()
+                                        .noneMatch(effect -> effect.kind().equals(OVERWRITE))));
     }
 
     /** Whether the option allows each of these effects already, so that nobody has to be asked. */
@@ -68,16 +112,26 @@ public final class ConsentOption extends Arguments {
         return call.filter(NAME, text());
     }
 
-    /** Sends a request. With {@code --yes} and no preview, the server's list of effects stands for the preview. */
-    public Answer send(ApiClient api, ApiRequest request, boolean yes) {
+    /** Sends a request that has no preview. If the server lists effects, a person at a terminal is asked about them, unless {@code --yes} is given. */
+    public Answer sendAsking(ApiClient api, ApiRequest request, Terminal terminal, boolean yes) throws IOException {
         try {
             return api.send(addTo(request));
         } catch (RefusedException e) {
-            if (!yes || hasPreview || !agreed.addAll(needed(e.problem()))) {
+            List<ApiEffectDto> effects = effects(e.problem());
+            if (yes || !terminal.isInteractive() || needed(e.problem()).isEmpty()) {
                 throw e;
             }
+            ChangeText.effects(effects).forEach(line -> terminal.err().println(line.text()));
+            if (!terminal.agrees("Accept these effects?")) {
+                throw e;
+            }
+            agreeTo(effects);
             return api.send(addTo(request));
         }
+    }
+
+    static List<ApiEffectDto> effects(Problem refusal) {
+        return refusal.document().path("effects").valueStream().map(ApiEffectDto::of).toList();
     }
 
     private String text() {

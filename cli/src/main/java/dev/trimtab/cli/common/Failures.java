@@ -168,11 +168,7 @@ public final class Failures implements IExecutionExceptionHandler, IParameterExc
     }
 
     private static List<String> withoutConsent(Problem problem) {
-        List<ApiEffectDto> effects = problem.document()
-                .path("effects")
-                .valueStream()
-                .map(ApiEffectDto::of)
-                .toList();
+        List<ApiEffectDto> effects = ConsentOption.effects(problem);
         List<String> lines = new ArrayList<>(List.of(
                 "trimtab: refused, nothing was changed: the change has destructive effects that you have not allowed"));
         ChangeText.effects(effects).stream().skip(1).limit(SHOWN_MAX).forEach(line -> lines.add(line.text()));

@@ -101,11 +101,7 @@ public final class PlannedChange extends Arguments {
         if (output.forPeople() || !options.yes()) {
             output.show(printer.plan(plan));
         }
-        if (!options.yes() && !output.agrees()) {
-            return ExitCode.REFUSED;
-        }
-        options.agreeTo(plan);
-        return change.applyAsInt(plan);
+        return options.confirms(terminal, plan) ? change.applyAsInt(plan) : ExitCode.REFUSED;
     }
 
     /** The plan's revisions are those that the change would lead to. */

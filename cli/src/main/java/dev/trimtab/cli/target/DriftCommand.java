@@ -74,7 +74,7 @@ public final class DriftCommand {
                 "allows --correct after a restore to give back the access that the backend has revoked");
         yes = drift.flag(
                 "-y, --yes",
-                "corrects without showing a preview and asking first, as the command otherwise does at a terminal");
+                "skips the preview and the question of --correct at a terminal. Destructive effects still need --allow-effects");
         consent = drift.options(new ConsentOption());
         approval = drift.options(new ApprovalOption());
         drift.reword(
@@ -161,7 +161,7 @@ public final class DriftCommand {
             }
             consent.agreeTo(plan.effectsOrEmpty());
         }
-        JsonNode json = consent.send(api, call.request(), yes.get()).body();
+        JsonNode json = consent.addTo(call).json(api);
         var answer = CorrectionDto.of(json);
         output.print(
                 json,

@@ -47,8 +47,11 @@ class DestructiveCommandTest {
             assertThat(first.run("--dry-run").out()).contains(UNINSTALL);
             assertThat(atATerminal(first, "y\n").out()).containsSubsequence(UNINSTALL, QUESTION, "committed");
 
-            assertThat(atATerminal(trimtab.with("delete", "-t", "edge", "/cluster[name=edge-02]", "--yes"), "")
-                            .out())
+            Program second = trimtab.with("delete", "-t", "edge", "/cluster[name=edge-02]", "--yes");
+            assertThat(atATerminal(second, "").out())
+                    .containsSubsequence("nothing was changed", UNINSTALL)
+                    .doesNotContain(QUESTION);
+            assertThat(atATerminal(second.with("--allow-effects", "uninstall"), "").out())
                     .containsSubsequence("committed", UNINSTALL)
                     .doesNotContain(QUESTION);
             assertThat(atATerminal(trimtab.with("set", "-t", "edge", "/cluster[name=edge-03]/description", "new"), "")

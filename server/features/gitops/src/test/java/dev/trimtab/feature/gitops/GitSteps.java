@@ -1,5 +1,7 @@
 package dev.trimtab.feature.gitops;
 
+import dev.trimtab.core.command.DestructiveEffect;
+import dev.trimtab.core.command.Consent;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Maps;
 import dev.trimtab.adapter.git.GitSettings;
@@ -122,7 +124,7 @@ public final class GitSteps implements Steps {
             GitOps gitOps = gitOps(world.leader());
             gitOps.sync(World.ANN, "main", false);
             // A target that has missed a commit is held back when its repository is no longer followed.
-            world.targets().forEach(target -> World.attempt(() -> gitOps.release(World.ANN, target, true)));
+            world.targets().forEach(target -> World.attempt(() -> gitOps.release(World.ANN, target, true, Consent.of(DestructiveEffect.Kind.DELETE))));
         }
     }
 

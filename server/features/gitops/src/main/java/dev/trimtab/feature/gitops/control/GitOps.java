@@ -1,5 +1,7 @@
 package dev.trimtab.feature.gitops.control;
 
+import dev.trimtab.core.command.DestructiveEffect;
+import dev.trimtab.core.command.ConsentRequiredException;
 import dev.trimtab.access.ownership.OwnerSource;
 import dev.trimtab.access.policy.RestoredBindings;
 import dev.trimtab.connections.CredentialsException;
@@ -334,7 +336,7 @@ public final class GitOps implements AutoCloseable {
     }
 
     /** Has a target that is not restored sent to its backends and written back, as it is now. */
-    public void release(Principal principal, TargetId target, boolean mayBeEmpty) {
+    public void release(Principal principal, TargetId target, boolean mayBeEmpty, Consent consent) {
         VisibleTarget present = reads.read(principal, Action.READ, target);
         requireAdministrator(principal, "release a target");
         if (services.unrestored().reason(target).isEmpty()) {
@@ -349,6 +351,12 @@ public final class GitOps implements AutoCloseable {
                             "target " + target
                                     + " is empty, so its backends and its repository would lose its configuration. Apply the configuration first, or allow an empty target. On the command line, give --empty")
                     .asException();
+        }
+        if (hasCopies && !consent.allows(DestructiveEffect.Kind.DELETE)) {
+            String loss = "its backends and its repository lose whatever the target does not have now";
+            throw new ConsentRequiredException(
+                    List.of(new DestructiveEffect(target, "", "", DestructiveEffect.Kind.DELETE, Path.ROOT, loss)),
+                    consent);
         }
         services.unrestored().release(target);
         repository.ifPresent(one -> {

@@ -2,6 +2,7 @@ package dev.trimtab.feature.gitops.rest;
 
 import static dev.trimtab.contract.Dtos.each;
 
+import dev.trimtab.api.rest.http.WriteOptions;
 import dev.trimtab.access.identity.Account;
 import dev.trimtab.access.identity.People;
 import dev.trimtab.adapter.git.GitSettings;
@@ -66,7 +67,7 @@ public record RecoveryResource(GitOps gitOps, People people) {
         gitOps.release(
                 call.principal(),
                 PlanResource.target(call.param("target")),
-                call.query().truth("empty", false));
+                call.query().truth("empty", false), WriteOptions.consent(call.query()));
     }
 
     static List<UnrestoredTargetDto> dto(Map<TargetId, String> unrestored) {

@@ -49,7 +49,7 @@ public final class GitCommands implements FeatureCommands {
                 trimtab git show network  # Show one repository.
                 trimtab git accept network  # List the destructive effects of the commit that waits.
                 trimtab git accept network --allow-effects delete  # Apply the commit, and allow its deletions.
-                trimtab git release leaf-1  # Resume delivery to a target.
+                trimtab git release leaf-1 --allow-effects delete  # Resume delivery to a target, without a question.
                 trimtab git release leaf-1 --empty  # Resume delivery although the target is empty.
                 trimtab git key  # Print the public key.
                 trimtab git key --save sealing.key  # Save the sealing key for a recovery.
@@ -81,7 +81,7 @@ public final class GitCommands implements FeatureCommands {
         accept(
                 git.verb(
                         "accept",
-                        "Applies the commit that waits because of its destructive effects. Without consent, it lists the effects."));
+                        "Applies the commit that waits because of its destructive effects. Without --allow-effects, it lists the effects, and asks at a terminal."));
         release(git.verb(
                 "release",
                 "Resumes delivery and write-back for a target that a recovery did not restore. Only administrators may run this command.",
@@ -105,12 +105,12 @@ public final class GitCommands implements FeatureCommands {
         var name = accept.argument("NAME", "the repository");
         var commit = accept.option("--commit ID", "the full ID of the commit. The default is the commit that waits");
         var consent = accept.options(new ConsentOption());
-        var yes = accept.flag("-y, --yes", "allows all effects of that commit");
+        var yes = accept.flag("-y, --yes", ConsentOption.YES);
         var output = accept.output();
         accept.runs(api -> {
             String id = commit.get().isEmpty() ? unaccepted(api, name.get()) : commit.get();
             var call = Call.of(GitopsApi.ACCEPT_COMMIT, name.get()).query("commit", id);
-            JsonNode json = consent.send(api, call.request(), yes.get()).body();
+            JsonNode json = consent.sendAsking(api, call.request(), accept.terminal(), yes.get()).body();
             var after = RepositoryDto.of(json);
             output.print(json, () -> GitText.repository(after));
             return after.state().lastError() == null ? ExitCode.OK : ExitCode.REFUSED;
@@ -129,18 +129,12 @@ public final class GitCommands implements FeatureCommands {
         var target = release.argument("TARGET", "the target");
         var empty = release.flag(
                 "--empty", "allows an empty target: its backends and its repository lose its configuration");
-        var yes = release.flag("-y, --yes", "does not ask at a terminal");
+        var consent = release.options(new ConsentOption());
+        var yes = release.flag("-y, --yes", ConsentOption.YES);
         Terminal terminal = release.terminal();
         release.runs(api -> {
-            String question =
-                    "Its backends and its repository lose what " + target.get() + " does not have now. Release it?";
-            if (!yes.get() && terminal.isInteractive() && !terminal.agrees(question)) {
-                terminal.err().println("trimtab: nothing was changed");
-                return ExitCode.REFUSED;
-            }
-            Call.of(GitopsApi.RELEASE_TARGET, target.get())
-                    .filter("empty", empty.get() ? "true" : "")
-                    .json(api);
+            var call = Call.of(GitopsApi.RELEASE_TARGET, target.get()).filter("empty", empty.get() ? "true" : "");
+            consent.sendAsking(api, call.request(), terminal, yes.get());
             terminal.out().println("released " + target.get());
             return ExitCode.OK;
         });

@@ -24,7 +24,7 @@ final class MoveCommand {
         var dryRun = move.flag("--dry-run", "prints what the rollout would change now. Nothing is moved");
         var yes = move.flag(
                 "-y, --yes",
-                "accepts a difference that has changed, and the destructive effects that the preview lists");
+                "accepts a difference that has changed. Destructive effects still need --allow-effects");
         var consent = move.options(new ConsentOption());
         OutputOptions output = move.output();
         move.runs(api -> {
@@ -38,11 +38,9 @@ final class MoveCommand {
             var body = new RolloutMoveDto(time.get().instant()).withStartWithin(within.get() > 0 ? within.get() : null);
             if (plan.departure() != null) {
                 difference(move, plan).toList().forEach(move.terminal().err()::println);
-                if (!yes.get() && !move.terminal().agrees("Accept this difference?")) {
-                    move.terminal().err().println("trimtab: the rollout was not moved");
+                if (!consent.confirms(move.terminal(), yes.get(), "Accept this difference?", plan.change(), false)) {
                     return ExitCode.REFUSED;
                 }
-                consent.agreeTo(plan.change().effectsOrEmpty());
                 body = body.withAccept(plan.fingerprint());
             }
             var call = Call.of(RolloutsApi.MOVE_ROLLOUT, found).body(body).longerBy(PlannedChange.MANY_TARGETS);

@@ -219,7 +219,7 @@ public final class RolloutCommands implements FeatureCommands, RolloutOption.Sta
         var dryRun = undo.flag("--dry-run", "prints the waves and the difference. Nothing is changed");
         var yes = undo.flag(
                 "-y, --yes",
-                "does not ask for confirmation, and allows the destructive effects that the preview lists");
+                ConsentOption.YES);
         var consent = undo.options(new ConsentOption());
         var detach = undo.flag("--detach", "returns at once. The undo runs in the server either way");
         OutputOptions output = undo.output();
@@ -241,9 +241,7 @@ public final class RolloutCommands implements FeatureCommands, RolloutOption.Sta
             if (dryRun.get()) {
                 return ChangeOutput.exitCodeOfPlan(json.path("change"));
             }
-            consent.agreeTo(plan.change().effectsOrEmpty());
-            if (!yes.get() && !undo.terminal().agrees("Undo this rollout?")) {
-                undo.terminal().err().println("trimtab: nothing was changed");
+            if (!consent.confirms(undo.terminal(), yes.get(), "Undo this rollout?", plan.change(), false)) {
                 return ExitCode.REFUSED;
             }
             var call = Call.of(RolloutsApi.UNDO_ROLLOUT, found)
