@@ -50,6 +50,8 @@ export class MyDevicesPage {
   protected readonly shown = latest(this.mine);
   /** The device that somebody is asked about before it is suspended. */
   protected readonly asked = signal('');
+  /** The device whose suspension the core had not confirmed when it was reported. */
+  protected readonly unconfirmed = signal('');
   private readonly renew = renewal(this.mine);
 
   constructor() {
@@ -67,6 +69,9 @@ export class MyDevicesPage {
   /** The answer to "Can it connect?". */
   protected answer(device: MyDevice): string {
     if (isWithdrawn(device)) {
+      if (device.session !== 'ended' && this.unconfirmed() === this.key(device)) {
+        return 'Its SIM card is suspended, but the network has not confirmed that. If it was stolen, call your administrator now.';
+      }
       return device.session === 'ended'
         ? `No. Its SIM card is ${device.card}. Only your administrator can switch it on again.`
         : `Its SIM card is ${device.card}, but its present connection may go on. If it was stolen, call your administrator now.`;
@@ -96,7 +101,11 @@ export class MyDevicesPage {
 
   protected async report({ target, site, device }: MyDevice): Promise<void> {
     const address = url('/api/v1/me/devices/{target}/{site}/{device}/report-lost', { target, site, device });
-    if (await this.attempt.run(() => this.http.post(address))) this.asked.set('');
+    const send = async () => {
+      const answer = await this.http.post(address);
+      this.unconfirmed.set(answer['at-core'] === false ? this.key(answer) : '');
+    };
+    if (await this.attempt.run(send)) this.asked.set('');
     this.renew();
   }
 }

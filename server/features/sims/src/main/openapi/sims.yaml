@@ -66,11 +66,11 @@ paths:
       summary: Suspend the SIM card of one of your devices
       description: >-
         The history names you. A card that is suspended or retired stays as it is. Any device that is not yours does not exist.
-        Locks, approval rules and Git can refuse the change.
+        No lock, approval rule or owner refuses the change. The answer waits up to 10 seconds for the core.
       responses:
         <<: *read-one
         '200':
-          description: The device. Its `session` says when it is off the network.
+          description: The device. Its `at-core` says whether the core has the suspension, and its `session` says when it is off the network.
           content:
             application/json: {schema: {$ref: '#/components/schemas/MyDevice'}}
         '409': {$ref: '#/components/responses/Conflict'}
@@ -93,6 +93,7 @@ components:
         device: {type: string}
         name: {type: string}
         card: {type: string, enum: [none, in-stock, active, disabled, suspended, retired]}
+        at-core: {type: boolean, description: Only in the answer to a report. Whether the core has confirmed the suspension.}
         session: {type: string, enum: [ended, lasts], description: Of a card without service. Left out if the core does not tell.}
         connected: {type: boolean, description: Whether the device is registered. Left out if the core does not tell.}
         ready: {type: boolean, description: Whether all is set up for it to connect. Left out if the adapter does not tell.}

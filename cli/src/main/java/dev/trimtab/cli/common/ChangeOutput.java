@@ -96,6 +96,9 @@ public final class ChangeOutput extends Arguments {
 
     /** Prints the answer and gives the exit code. */
     public int print(Answer answer, ChangeOptions options) {
+        if (options.dryRun()) {
+            warn(terminal, answer); // a preview begins with what people will notice
+        }
         output.print(answer.body(), () -> {
             var change = ApiChangeDto.of(answer.body());
             return new Lines()
@@ -103,7 +106,9 @@ public final class ChangeOutput extends Arguments {
                     .addAll(options.dryRun() ? printer.wouldChange(change) : ChangeText.committed(change))
                     .toList();
         });
-        warn(terminal, answer);
+        if (!options.dryRun()) {
+            warn(terminal, answer);
+        }
         if (options.waits() && answer.pending()) {
             if (output.forPeople()) {
                 terminal.err()

@@ -233,6 +233,7 @@ public final class Southbound implements Backends, AutoCloseable {
                 Telemetry.of(initialSync, reportedLeavesMax),
                 adoption,
                 environment,
+                transactions.admission()::onlySuspends,
                 supervisor,
                 clock,
                 new Pacer(RESYNCS_MAX, RESYNC_PATIENCE),

@@ -109,6 +109,13 @@ final class DocumentWrites {
                 : Optional.empty();
     }
 
+    /** Suspends a card, and changes nothing else. */
+    static WriteModel<BsonDocument> suspend(SubscriberDocument found) {
+        return new UpdateOneModel<>(
+                Filters.eq(found.document().get("_id")),
+                Updates.set("imsi", SubscriberDocument.SUSPENDED + found.imsi()));
+    }
+
     /** The card's phone number, before the operator's own. */
     private static BsonArray numbers(Secrets secrets, BsonDocument document, boolean replacesFirst) {
         List<String> present = Fields.texts(document, "msisdn");

@@ -244,6 +244,25 @@ final class TargetClient implements SystemClient {
     }
 
     @Override
+    public void suspendAsFound(URI system, List<WantedObject> serving, ConfigNode configuration)
+            throws BackendException {
+        Database database = connect(system);
+        Detachments detachments = detachments(system);
+        for (List<String> imsis :
+                Database.portions(serving.stream().map(object -> object.key().name()).toList())) {
+            List<SubscriberDocument> active = database.read(imsis).values().stream()
+                    .filter(SubscriberDocument::isActive)
+                    .toList();
+            if (!active.isEmpty()) {
+                var _ = detachments.prepare(active);
+                shared.context().fence().check();
+                database.write(active.stream().map(DocumentWrites::suspend).toList());
+                detachments.send(imsis);
+            }
+        }
+    }
+
+    @Override
     public boolean onlyRemoves(JsonNode accepted, JsonNode wanted) {
         return Subscriber.of(wanted).isSuspended() || SystemClient.super.onlyRemoves(accepted, wanted);
     }

@@ -1,5 +1,7 @@
 package dev.trimtab.adapter.sdcore;
 
+import java.util.LinkedHashMap;
+import java.net.URI;
 import dev.trimtab.adapter.kit.Configuration;
 import dev.trimtab.adapter.kit.DestructiveEffect;
 import dev.trimtab.adapter.kit.EffectAnalyzer;
@@ -17,7 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Names what the cores lose when a site or the keys of a SIM card are deleted. It compares the two configurations and translates neither, so a
+ * Names what the cores lose when a site or the keys of a SIM card are deleted, or a pool gets another subnet. It compares the two configurations and translates neither, so a
  * commit does not wait for the translation of a large site. Source: ADR 86.
  */
 final class CoreLosses implements EffectAnalyzer {
@@ -27,18 +29,20 @@ final class CoreLosses implements EffectAnalyzer {
         return sites(before)
                 .flatMap(site -> {
                     ConfigNode next = staying.get(site.path());
-                    return next == null ? effect(site).stream() : isUndo ? Stream.empty() : lostKeys(site, next);
+                    return next == null
+                            ? effect(site).stream()
+                            : Stream.concat(isUndo ? Stream.empty() : lostKeys(site, next), restarts(site, next));
                 })
                 .toList();
     }
 
-    /** The cards whose IMSI has no keys afterwards. A retired card keeps its keys in the configuration, so it is none of them. */
+    /** The cards whose IMSI has no keys at the core afterwards, such as a retired one. */
     private static Stream<DestructiveEffect> lostKeys(ConfigNode site, ConfigNode next) {
         if (site.subtree("sim-card").equals(next.subtree("sim-card"))) {
             return Stream.empty();
         }
         Set<String> kept = next.list("sim-card", "sim-id").stream()
-                .filter(SimCards::hasKeys)
+                .filter(SimCards::hasKeysAtCore)
                 .flatMap(card -> card.optionalText("imsi").stream())
                 .collect(Collectors.toSet());
         return SiteStates.cores(site).stream()
@@ -54,6 +58,40 @@ final class CoreLosses implements EffectAnalyzer {
                                 card.path(),
                                 "deletes the keys of the SIM card " + card.key("sim-id")
                                         + " from the core, with its sequence numbers")));
+    }
+
+    /** The groups that stay at a core, and get another subnet there. */
+    private static Stream<DestructiveEffect> restarts(ConfigNode site, ConfigNode next) {
+        Map<Pool, String> before = subnets(site);
+        return subnets(next).entrySet().stream()
+                .filter(pool -> !before.getOrDefault(pool.getKey(), pool.getValue()).equals(pool.getValue()))
+                .map(Map.Entry::getKey)
+                .map(pool -> new DestructiveEffect(
+                        pool.core().toString(),
+                        DestructiveEffect.Kind.INTERRUPT,
+                        pool.group().child("ip-domain"),
+                        "gives the device group " + pool.name()
+                                + " another subnet, which restarts all address pools of the core, so that two devices can get one address"));
+    }
+
+    private record Pool(URI core, Path group, String name) {}
+
+    private static Map<Pool, String> subnets(ConfigNode site) {
+        Map<Pool, String> subnets = new LinkedHashMap<>();
+        for (ConfigNode slice : site.list("slice", "slice-id")) {
+            try {
+                for (URI core : SdCoreTranslation.coreOf(site, slice).stream().toList()) {
+                    for (ConfigNode group : SdCoreTranslation.groups(site, slice)) {
+                        subnets.put(
+                                new Pool(core, group.path(), group.key("device-group-id")),
+                                site.entry("ip-domain", "ip-domain-id", group, "ip-domain").text("subnet"));
+                    }
+                }
+            } catch (UntranslatableException _) {
+                // No core gets this slice.
+            }
+        }
+        return subnets;
     }
 
     private static Stream<ConfigNode> sites(Configuration configuration) {

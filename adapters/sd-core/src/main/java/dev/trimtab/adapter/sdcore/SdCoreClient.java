@@ -366,6 +366,24 @@ final class SdCoreClient implements SystemClient {
                 .toList();
     }
 
+    /** A card may have moved to a group that the ledger does not know. */
+    @Override
+    public void suspendAsFound(URI core, List<WantedObject> serving, ConfigNode configuration) throws BackendException {
+        Set<String> barred = new HashSet<>();
+        serving.forEach(group -> barred.addAll(Bodies.imsis(group.body())));
+        barred.retainAll(SimCards.barred(configuration));
+        for (String name : objects.names(core, Kinds.DEVICE_GROUP)) {
+            var group = new ObjectKey(Kinds.DEVICE_GROUP, core, name);
+            if (objects.read(group).orElse(null) instanceof ObjectNode held
+                    && !Collections.disjoint(barred, Bodies.imsis(held))) {
+                ObjectNode body = held.deepCopy();
+                body.withArrayProperty("imsis").removeIf(imsi -> barred.contains(imsi.asText()));
+                attached().context().fence().check();
+                rewrite(group, body);
+            }
+        }
+    }
+
     @Override
     public List<Inspector.Difference> revocations(URI system, List<WantedObject> wanted, ConfigNode configuration)
             throws BackendException {

@@ -43,7 +43,7 @@ public final class Overrides {
         /** An administrator lets people write at the place until a time. */
         record Timed(Instant until) implements Kind {}
 
-        /** Keeps a loop paused or a workflow disabled. No commit ends it, because the commit may be older than the stop. */
+        /** Keeps a loop paused, a workflow disabled or a SIM card suspended. No commit ends it, because the commit may be older than the stop. */
         record Pause() implements Kind {}
 
         /** Keeps a removed account out of a binding. It lets nobody write there. */
@@ -138,13 +138,13 @@ public final class Overrides {
         return overrides.stream().filter(entry -> entry.place().covers(node)).max(Comparator.comparing(Entry::until));
     }
 
-    /** The record that keeps a stop at a place of {@code system}. */
-    public RecordChange beginStop(RulePattern place, String by) {
+    /** The record that keeps a stop at a place. */
+    public RecordChange beginStop(TargetId target, RulePattern place, String by) {
         Kind kind = Kind.ofStop(place);
         return stops.change(
-                place.toString(),
+                stopId(target, place),
                 new Entry(
-                        TargetId.SYSTEM,
+                        target,
                         place,
                         by,
                         kind instanceof Kind.Removal
@@ -154,10 +154,15 @@ public final class Overrides {
                         true));
     }
 
-    /** Removes the stops at or below places of {@code system}. */
-    public List<RecordChange> endStops(List<Path> changed) {
+    private static String stopId(TargetId target, RulePattern place) {
+        return (target.equals(TargetId.SYSTEM) ? "" : target.value()) + place;
+    }
+
+    /** Removes the stops at or below places of a target. */
+    public List<RecordChange> endStops(TargetId target, List<Path> changed) {
         return stops.rows().stream()
-                .filter(row -> changed.stream().anyMatch(row.value().place()::touches))
+                .filter(row -> row.value().target().equals(target)
+                        && changed.stream().anyMatch(row.value().place()::touches))
                 .map(Table.Row::removal)
                 .toList();
     }
@@ -202,9 +207,8 @@ public final class Overrides {
         List<Entry> next = without(target, place);
         if (next.size() < timed().size()) {
             timed.put(Table.ONLY, next);
-        } else if (target.equals(TargetId.SYSTEM)
-                && stops.find(place.toString()).isPresent()) {
-            stops.remove(place.toString());
+        } else if (stops.find(stopId(target, place)).isPresent()) {
+            stops.remove(stopId(target, place));
         } else {
             throw new Failure.NotFound("there is no override of " + place + " in target " + target).asException();
         }

@@ -98,6 +98,12 @@ public final class Ownership {
         return owners;
     }
 
+    /** Whether Git or a service would give a leaf its own value again, unless an override covers the leaf. */
+    public boolean wouldBeSetBack(TargetSnapshot target, Path leaf) {
+        return byRules(target.target(), leaf).getFirst() == Owner.GIT
+                || claims(target).winner(NodeKey.of(leaf)) != null;
+    }
+
     private List<Owner> byRules(TargetId target, Path node) {
         List<Owner> owners = new ArrayList<>();
         sources.get().forEach(source -> owners.addAll(source.owners(target, node)));

@@ -1,5 +1,6 @@
 package dev.trimtab.core.admission;
 
+import java.util.function.Predicate;
 import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.Source;
@@ -46,7 +47,7 @@ public final class AdmissionChain {
 
     public AdmissionChain(Catalogs catalogs, Targets targets) {
         this.targets = targets;
-        this.stops = new Stops(catalogs.authorizer(), stopValues);
+        this.stops = new Stops(catalogs.authorizer(), stopValues, this::onlySuspends);
         add(new RulePathCheck(
                 catalogs.models(), new RolePaths(catalogs.models().system().model()), this::rules, this::brokenBy));
         add(new ConnectionPathCheck());
@@ -95,6 +96,14 @@ public final class AdmissionChain {
                 .toList();
     }
 
+    /** As {@link AdmissionCheck#impact}, for all checks. */
+    public List<String> impact(SnapshotChange trees, Predicate<Path> mayRead) {
+        return checks.stream()
+                .filter(check -> check.knowsEffectsIn(trees.after().model().id()))
+                .flatMap(check -> check.impact(trees, mayRead).stream())
+                .toList();
+    }
+
     /** As {@link AdmissionCheck#knowsEffectsIn}, for any check. */
     public boolean knowsEffectsIn(ModelId model) {
         for (AdmissionCheck check : checks) {
@@ -114,9 +123,9 @@ public final class AdmissionChain {
     }
 
     /** As {@link AdmissionCheck#onlySuspends}, for any check. */
-    public boolean onlySuspends(SnapshotChange trees, TargetChange change) {
-        return checks.stream()
-                .anyMatch(check -> check.knowsEffectsIn(change.model()) && check.onlySuspends(trees, change));
+    public boolean onlySuspends(TargetChange change) {
+        return change.migrated().isEmpty() && checks.stream()
+                .anyMatch(check -> check.knowsEffectsIn(change.model()) && check.onlySuspends(change));
     }
 
     /** As {@link AdmissionCheck#goingWith}, for all checks. */

@@ -1,5 +1,7 @@
 package dev.trimtab.core.admission;
 
+import java.util.function.Predicate;
+import java.util.Optional;
 import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.DestructiveEffect;
@@ -69,7 +71,12 @@ public interface AdmissionCheck {
         return List.of();
     }
 
-    /** Whether {@link #effects} or {@link #onlySuspends} may have something to say about the targets of a model. */
+    /** Returns what people will notice of a change of one target, as a sentence. It counts only the nodes that the reader may know. */
+    default Optional<String> impact(SnapshotChange trees, Predicate<Path> mayRead) {
+        return Optional.empty();
+    }
+
+    /** Whether {@link #impact}, {@link #effects} or {@link #onlySuspends} may have something to say about the targets of a model. */
     default boolean knowsEffectsIn(ModelId model) {
         return false;
     }
@@ -79,8 +86,8 @@ public interface AdmissionCheck {
         return List.of();
     }
 
-    /** Whether a change of one target does nothing but suspend SIM cards. Such a change never waits for consent. */
-    default boolean onlySuspends(SnapshotChange trees, TargetChange change) {
+    /** Whether a change of one target does nothing but suspend SIM cards. Such a change is a stop, and never waits for consent. */
+    default boolean onlySuspends(TargetChange change) {
         return false;
     }
 

@@ -1,5 +1,8 @@
 package dev.trimtab.core.admission;
 
+import dev.trimtab.core.command.TargetChange;
+import java.util.function.Predicate;
+import java.util.Map;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Source.Trait;
 import dev.trimtab.core.candidate.Candidate;
@@ -10,26 +13,35 @@ import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.TargetId;
 import java.util.List;
 
-/** Recognises a command that only stops something, which must be possible whoever owns {@code system}. */
-record Stops(Authorizer authorizer, List<StopValue> values) {
+/** Recognises a command that only stops something in {@code system}, or only suspends SIM cards. That must be possible whoever owns the values. */
+record Stops(Authorizer authorizer, List<StopValue> values, Predicate<TargetChange> isSuspension) {
 
     /** A command that also writes values that its author cannot read is no stop: letting it through would reveal that they are unchanged. */
     boolean isStop(Candidate candidate) {
         Command command = candidate.pending().command();
-        Candidate.Part system = candidate.parts().get(TargetId.SYSTEM);
-        return system != null
-                && candidate.parts().size() == 1
-                && command.is(Trait.INTERACTIVE)
+        Map<TargetId, Candidate.Part> parts = candidate.parts();
+        return !parts.isEmpty()
                 && !command.is(Trait.PROPOSES)
                 && command.confirmation() == null
-                && system.edits().stream().allMatch(this::stops)
-                && command.operations().stream().map(Operation::target).allMatch(TargetId.SYSTEM::equals)
-                && UnreadableWrites.of(
-                                authorizer,
-                                candidate.pending(),
-                                TargetId.SYSTEM,
-                                system.tree().served().model())
-                        .isEmpty();
+                && (candidate.isOfSystem()
+                        ? parts.size() == 1 && command.is(Trait.INTERACTIVE) && parts.values().stream().flatMap(part -> part.edits().stream()).allMatch(this::stops)
+                        : parts.values().stream().allMatch(part -> suspends(command, part.change())))
+                && command.operations().stream().map(Operation::target).allMatch(parts::containsKey)
+                && parts.entrySet().stream()
+                        .allMatch(part -> UnreadableWrites.of(
+                                        authorizer,
+                                        candidate.pending(),
+                                        part.getKey(),
+                                        part.getValue().tree().served().model())
+                                .isEmpty());
+    }
+
+    /** An undo and the server's own changes keep their source, which other checks depend on. */
+    private boolean suspends(Command command, TargetChange change) {
+        return isSuspension.test(change)
+                && !change.isOnlyRendered()
+                && (command.is(Trait.INTERACTIVE) || command.is(Trait.REQUESTS_APPROVAL))
+                && !command.is(Trait.UNDO_AT_BACKENDS);
     }
 
     private boolean stops(Edit edit) {

@@ -80,7 +80,7 @@ public enum Source {
     OBSERVATION(has(PUBLIC_ERRORS), APPROVAL, EFFECTS),
     /** Writes rendered values again, when their override has ended. They were checked when they were rendered. */
     RENDERER(has(RESTORES_RENDERED), RIGHTS, OWNERSHIP, APPROVAL, EFFECTS),
-    /** Pauses automation or removes an account, and does nothing else. */
+    /** Pauses automation, removes an account or suspends SIM cards, and does nothing else. */
     STOP(has(STOPS), MEMORY, OWNERSHIP, APPROVAL, EFFECTS),
     /** Gives stored values the form of this release, which changes no meaning. */
     UPGRADE(has(UNATTENDED), RIGHTS, SETTINGS, MEMORY, GUARD_RAILS, LOCK, OWNERSHIP, APPROVAL, EFFECTS);

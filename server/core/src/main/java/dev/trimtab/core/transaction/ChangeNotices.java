@@ -92,8 +92,9 @@ record ChangeNotices(Targets targets, AdmissionChain admission, DestructiveEffec
         return of(principal, preview.notices(), preview.broken().isEmpty() ? changes : List.of(), false);
     }
 
-    /** @param rendered the renderer's notices, which come first */
+    /** @param rendered the renderer's notices, which come right after what people will notice */
     private Notices of(Principal principal, Notices rendered, List<SnapshotChange> changes, boolean isUndo) {
+        List<String> impacts = new ArrayList<>();
         List<String> warnings = new ArrayList<>(rendered.warnings());
         warnings.addAll(admission.breaches(principal, changes));
         List<Notices.Ineffective> ineffective = new ArrayList<>();
@@ -111,13 +112,17 @@ record ChangeNotices(Targets targets, AdmissionChain admission, DestructiveEffec
                 Notices told = backends.notices(change.before(), change.after(), isUndo);
                 warnings.addAll(told.warnings());
                 Predicate<Path> mayRead = effects.readable(principal, target);
+                List<String> impact = admission.impact(change, mayRead);
+                impact.forEach(text -> impacts.add(target + ": " + text));
+                // The impact stands for all the entries that lose their use with it.
                 told.ineffective().stream()
+                        .filter(one -> impact.isEmpty() || !one.status().equals("not-needed"))
                         .filter(one -> mayRead.test(one.path()))
                         .forEach(ineffective::add);
             }
         }
         return new Notices(
-                warnings.stream().distinct().toList(),
+                Stream.concat(impacts.stream(), warnings.stream()).distinct().toList(),
                 rendered.transfers(),
                 ineffective.stream().distinct().toList(),
                 rendered.broken());

@@ -69,7 +69,7 @@ final class CommitLocks implements AdmissionCheck {
         List<TargetId> contested = wanted.stream()
                 .filter(target -> everLocked.contains(target) && !ending.contains(Confirmation.LOCKS + target.value()))
                 .toList();
-        if (write.source().is(Trait.STOPS) && confirmation == null && leavesUndoPossible(write)) {
+        if (write.source().is(Trait.STOPS) && confirmation == null && (!write.changesSystem() || leavesUndoPossible(write))) {
             return Verdict.ALLOW;
         }
         contested.forEach(target -> requireUnlocked(command.principal(), target));
@@ -101,7 +101,7 @@ final class CommitLocks implements AdmissionCheck {
         return locked.isEmpty() ? wanted : locked;
     }
 
-    /** A stop passes a lock, unless the waiting commit has changed the same place: it could then not be undone. */
+    /** A stop in {@code system} passes a lock, unless the waiting commit has changed the same place: it could then not be undone. */
     private boolean leavesUndoPossible(Write stop) {
         List<Edit> edits = stop.parts().values().stream()
                 .flatMap(part -> part.edits().stream())

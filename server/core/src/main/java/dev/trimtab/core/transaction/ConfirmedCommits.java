@@ -575,7 +575,7 @@ public final class ConfirmedCommits {
         }
         transactions.awaitLog();
         try {
-            Rollback rollback = Rollback.of(transaction, targets);
+            Rollback rollback = Rollback.pastSuspensions(transaction, targets, transactions.admission()::onlySuspends);
             rollback.requireNoConflict(store, _ -> false);
             String comment = "transaction " + transaction.index() + " " + why;
             Command command = rollback.command(RollbackCommand.automatic(source, by, transaction.index(), comment));
@@ -592,7 +592,8 @@ public final class ConfirmedCommits {
                     .find(stored.row().id())
                     .filter(present -> present.version() == stored.row().version())
                     .isPresent();
-            throw isSame ? e : new RecordChangedException(stored.row().record().key());
+            // A conflict comes from a stop that has passed the lock, and the next attempt keeps that stop.
+            throw isSame && !(e.failure() instanceof Failure.Conflict) ? e : new RecordChangedException(stored.row().record().key());
         }
     }
 

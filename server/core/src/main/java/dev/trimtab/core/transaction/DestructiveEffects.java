@@ -72,7 +72,7 @@ final class DestructiveEffects {
                 : result.withNotices(result.notices()
                         .withWarning("the backend of " + held.getFirst()
                                 + (held.size() > 1 ? " (and " + (held.size() - 1) + " more)" : "")
-                                + " is held, and gets nothing yet. A SIM card or an account that you suspend or remove still works there. See 'trimtab targets "
+                                + " is held, and gets nothing yet. A SIM card or an account that you suspend or remove still works there, unless your change is reported as applied. See 'trimtab targets "
                                 + held.getFirst() + "'"));
     }
 
@@ -119,7 +119,7 @@ final class DestructiveEffects {
     }
 
     boolean onlySuspends(Command command, Candidate.Part part) {
-        return isKnownToFeatures(part) && admission.onlySuspends(trees(part), change(command, part));
+        return isKnownToFeatures(part) && admission.onlySuspends(change(command, part));
     }
 
     private boolean isKnownToFeatures(Candidate.Part part) {

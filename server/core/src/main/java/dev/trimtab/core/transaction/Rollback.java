@@ -65,12 +65,14 @@ final class Rollback {
     private final Transaction transaction;
     private final Targets targets;
     private final boolean keepsNewer;
+    private final Predicate<TargetChange> isSuspension;
     private final List<Operation> operations = new ArrayList<>();
     private final Map<TargetId, Revision> expected = new HashMap<>();
     private final List<Place> conflicts = new ArrayList<>();
     private final List<Place> erased = new ArrayList<>();
 
-    private Rollback(Transaction transaction, Targets targets, boolean keepsNewer) {
+    private Rollback(Transaction transaction, Targets targets, boolean keepsNewer, Predicate<TargetChange> isSuspension) {
+        this.isSuspension = isSuspension;
         this.keepsNewer = keepsNewer;
         this.transaction = transaction;
         this.targets = targets;
@@ -81,7 +83,16 @@ final class Rollback {
     }
 
     static Rollback of(Transaction transaction, Targets targets, boolean keepsNewer) {
-        var rollback = new Rollback(transaction, targets, keepsNewer);
+        return filled(new Rollback(transaction, targets, keepsNewer, _ -> false));
+    }
+
+    /** The undo of a commit that has locked its targets. The suspensions that have passed the lock stay, and are no conflict. */
+    static Rollback pastSuspensions(Transaction transaction, Targets targets, Predicate<TargetChange> isSuspension) {
+        return filled(new Rollback(transaction, targets, false, isSuspension));
+    }
+
+    private static Rollback filled(Rollback rollback) {
+        Transaction transaction = rollback.transaction;
         boolean isRedeploy = TargetChange.isRedeploy(transaction.targets());
         transaction
                 .targets()
@@ -275,12 +286,32 @@ final class Rollback {
             edits.add(edit);
             return;
         }
+        if (isOnlySuspendedSince(edit, change, present)) {
+            if (!edit.path().elements().getLast().keys().isEmpty()) {
+                edits.add(edit); // a new SIM card goes, and any other stays suspended
+            }
+            return;
+        }
         List<Edit> parts = parts(edit, present);
         parts.forEach(part -> collect(part, change, present, edits));
         if (parts.isEmpty() && !keepsNewer) {
             edits.add(edit); // the caller's rights are checked before a conflict is told
             conflicts.add(new Place(present.target(), edit.path()));
         }
+    }
+
+    /** A new entry beside a deleted one may be a renamed SIM card, which the undo would bring back without its suspension. */
+    private boolean isOnlySuspendedSince(Edit edit, TargetChange change, TargetSnapshot present) {
+        Instance at = PathResolver.resolve(present.model(), present.canonical(edit.path()));
+        NormalizedNode left = edit instanceof Edit.Put put ? TreeEdits.decode(present.model(), at, put.json()) : null;
+        List<Edit> since = TreeEdits.edits(at, left, present.read(at.id()).orElse(null));
+        return !edit.path().isRoot()
+                && isSuspension.test(new TargetChange(change.model(), change.revision(), since))
+                && !(at.isEntry() && change.edits().stream().anyMatch(Rollback::deletesEntry));
+    }
+
+    private static boolean deletesEntry(Edit edit) {
+        return edit instanceof Edit.Delete && !edit.path().isRoot() && !edit.path().elements().getLast().keys().isEmpty();
     }
 
     /** Added and removed values are taken back one by one. This is the edit that would have led from the result to the present list. */

@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.backend;
 
+import dev.trimtab.model.Path;
 import java.util.List;
 
 /** The systems behind an adapter. Only {@link #suspend} writes to them; any thread may ask. Source: ADR 130. */
@@ -32,9 +33,9 @@ public interface Systems {
         throw new BackendRefusedException("this adapter does not ask its systems who they are");
     }
 
-    /** Sends nothing of a configuration but its suspensions, such as those of SIM cards. Returns whether the systems lacked any. */
-    default boolean suspend(String configuration) throws BackendUnavailableException {
-        return false;
+    /** Sends nothing of a configuration but its suspensions, such as those of SIM cards. Returns the nodes that this call has suspended. */
+    default List<Path> suspend(String configuration) throws BackendUnavailableException {
+        return List.of();
     }
 
     /**

@@ -2,6 +2,8 @@ package dev.trimtab.southbound.control;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.trimtab.core.command.TargetChange;
+import java.util.function.Predicate;
 import dev.trimtab.claims.Claims;
 import dev.trimtab.connections.proxy.Neighbours;
 import dev.trimtab.core.authz.Principal;
@@ -124,6 +126,7 @@ public final class BackendController implements Controller {
             Telemetry telemetry,
             Adoption adoption,
             BiPredicate<TargetId, Path> environment,
+            Predicate<TargetChange> isSuspension,
             Supervisor supervisor,
             InstantSource clock,
             Pacer resyncs,
@@ -484,7 +487,8 @@ public final class BackendController implements Controller {
                 shared.claims(),
                 new BackendRecords(shared.store(), id),
                 shared.overwritten(),
-                shared.environment());
+                shared.environment(),
+shared.isSuspension());
     }
 
     private Event.Connecting connecting(BackendContext context, boolean isRestored) {

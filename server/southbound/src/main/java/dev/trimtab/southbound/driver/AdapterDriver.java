@@ -158,7 +158,7 @@ final class AdapterDriver implements Driver, AutoCloseable {
                             new BackendChange.Replacement(put.path(), put.json().getBytes(StandardCharsets.UTF_8)));
             }
         }
-        return new Trial(context, backend)
+        List<BackendPreview> previews = new Trial(context, backend)
                 .of(
                         change,
                         present,
@@ -171,6 +171,9 @@ final class AdapterDriver implements Driver, AutoCloseable {
                                         List.of(),
                                         false,
                                         gate.undoImports(List.of(LoggedChange.uncommitted(change))))));
+        return context.isSuspension().test(change)
+                ? previews.stream().map(Suspensions::passingRefusal).toList()
+                : previews;
     }
 
     boolean onlyReleases(Lineage change) {
@@ -224,6 +227,7 @@ final class AdapterDriver implements Driver, AutoCloseable {
         boolean hasEffects = gate.blocks(next, gate.marks(goal));
         if (hasEffects) {
             var _ = sequence.mergeWithNext(next);
+            var _ = new Suspensions(context, backend).send(whole.to(), 0);
         }
         return new Event.Chosen(whole, goal, null, List.of(), null, hasEffects, false);
     }

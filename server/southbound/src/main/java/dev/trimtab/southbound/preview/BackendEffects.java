@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.preview;
 
+import dev.trimtab.southbound.backend.Remark;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.Notices;
@@ -230,7 +231,11 @@ public final class BackendEffects implements EffectSource {
                     ? forecast(controller, before, after, isUndo)
                     : Backend.Forecast.NONE;
             forecast.warnings().forEach(text -> warnings.add(target + ": " + text));
-            forecast.remarks()
+            if (forecast.remarks().stream().anyMatch(Remark::awaitsAttach)) {
+                warnings.add(target + ": Attached devices get this change when they attach again. Until then, their sessions last as they are.");
+            }
+            forecast.remarks().stream()
+                    .filter(one -> !one.awaitsAttach())
                     .forEach(one -> ineffective.add(new Notices.Ineffective(
                             target, one.path(), one.status().word(), one.reason(), one.enforced())));
         }

@@ -1,5 +1,7 @@
 package dev.trimtab.southbound.records;
 
+import dev.trimtab.core.command.TargetChange;
+import java.util.function.Predicate;
 import dev.trimtab.claims.Claims;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.BackendId;
@@ -42,7 +44,8 @@ public record BackendContext(
         Function<TargetSnapshot, Claims> claims,
         BackendRecords records,
         Overwritten overwritten,
-        BiPredicate<TargetId, Path> environment) {
+        BiPredicate<TargetId, Path> environment,
+        Predicate<TargetChange> isSuspension) {
     public SentRevisions sent() {
         return lease.sent();
     }

@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.runner;
 
+import dev.trimtab.southbound.driver.Suspensions;
 import com.google.common.collect.Maps;
 import dev.trimtab.core.port.audit.AuditEvent;
 import dev.trimtab.core.runtime.Pacer;
@@ -209,7 +210,8 @@ public final class ComparisonCommands implements Controller {
                 .confirmed()
                 .filter(one -> one.model().equals(intended.model()))
                 .isPresent();
-        TargetSnapshot given = hasConfirmed && !hasUnsent ? confirmed : hold.inBackup(context.log(), intended);
+        TargetSnapshot given = withSuspensions(
+                hasConfirmed && !hasUnsent ? confirmed : hold.inBackup(context.log(), intended), hold, intended);
         Event.Check check = Event.Check.of(() -> drivers.get().check(given, true, null));
         return hasUnsent && check.observed() instanceof Observed.Compared found
                 ? new Event.Check(
@@ -218,6 +220,19 @@ public final class ComparisonCommands implements Controller {
                         check.who(),
                         Coverage.NONE)
                 : check;
+    }
+
+    /** Sends the suspensions that were committed since a restore, which pass only that hold. Returns a configuration with those that have arrived. */
+    private TargetSnapshot withSuspensions(TargetSnapshot given, Hold hold, TargetSnapshot intended) {
+        if (!hold.isNewer(intended) || hold.mayBeAnother() || hold.subject().isObserved()) {
+            return given;
+        }
+        try {
+            List<Edit> arrived = new Suspensions(context, backend).send(intended, hold.subject().restoredAt());
+            return Nodes.edited(given, arrived.stream().filter(edit -> !Nodes.at(given, edit.path().parent()).isEmpty()).toList());
+        } catch (BackendUnavailableException _) {
+            return given; // the comparison gives the reason, and the next one tries again
+        }
     }
 
     /** The differences at nodes whose deletion the backend had not confirmed at the time of the backup. */

@@ -176,7 +176,9 @@ final class ChangeApplier {
         List<URI> failing = new ArrayList<>();
         for (URI system : ledger.presentSystems()) {
             List<Path> due = own.suspensions(ledger.settled(system), root);
-            if (!due.isEmpty() && !systems.of(system).system().suspend(target, root)) {
+            if (!due.isEmpty() && !hasAccepted(target)) {
+                suspendAsFound(target, system, root, failing);
+            } else if (!due.isEmpty() && !systems.of(system).system().suspend(target, root)) {
                 failing.add(system);
             }
             suspended.addAll(due);
@@ -185,6 +187,17 @@ final class ChangeApplier {
             throw new BackendUnavailableException("the suspensions are not in effect yet at " + failing);
         }
         return suspended;
+    }
+
+    /** Until the adapter has accepted a configuration, its ledger may come from a backup, and so be older than the system. */
+    private void suspendAsFound(TargetId target, URI system, ConfigNode configuration, List<URI> failing) {
+        ManagedSystem managed = systems.of(system).system();
+        try {
+            recognizer.verify(target, system, List.of());
+            managed.suspendAsFound(target, configuration);
+        } catch (BackendException _) {
+            failing.add(system);
+        }
     }
 
     private void noteCorrection(TargetId target, Map<URI, SystemContent> wanted) {

@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.kit.objects;
 
+import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.Inspector;
 import dev.trimtab.model.Path;
@@ -15,6 +16,17 @@ public interface ClientSuspensions {
      */
     default List<WantedObject> withSuspensions(List<WantedObject> accepted, ConfigNode configuration) {
         return accepted;
+    }
+
+    /**
+     * Takes the same service away at a system that may have newer objects than the accepted ones, as after a restore. It reads the system,
+     * and leaves everything else as it is there.
+     *
+     * @param serving the accepted objects that {@link #withSuspensions} changes
+     */
+    default void suspendAsFound(URI system, List<WantedObject> serving, ConfigNode configuration)
+            throws BackendException {
+        throw new BackendRefusedException("this adapter suspends nothing before it has accepted a configuration");
     }
 
     /** The nodes that a configuration suspends, and to which the accepted objects still give service. Calls no system. */

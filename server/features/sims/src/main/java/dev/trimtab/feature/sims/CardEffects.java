@@ -1,5 +1,6 @@
 package dev.trimtab.feature.sims;
 
+import java.util.function.Predicate;
 import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.admission.SnapshotChange;
 import dev.trimtab.core.admission.Verdict;
@@ -60,6 +61,11 @@ record CardEffects(LostReports lost) implements AdmissionCheck {
         return model.name().equals(SiteCards.MODEL);
     }
 
+    @Override
+    public Optional<String> impact(SnapshotChange trees, Predicate<Path> mayRead) {
+        return ServiceLoss.of(trees, mayRead);
+    }
+
     /** An import from a backend only records the keys that the core uses already. */
     @Override
     public List<DestructiveEffect> effects(SnapshotChange trees, TargetChange change) {
@@ -108,7 +114,7 @@ record CardEffects(LostReports lost) implements AdmissionCheck {
     }
 
     @Override
-    public boolean onlySuspends(SnapshotChange trees, TargetChange change) {
+    public boolean onlySuspends(TargetChange change) {
         return !change.edits().isEmpty() && change.edits().stream().allMatch(CardSuspensions::keepsKeys);
     }
 }

@@ -17,7 +17,7 @@ record LostCardAlarms(LostReports lost) implements AlarmSource {
     private static final AlarmType HAS_SERVICE = new AlarmType(
             "lost-card-has-service",
             "Suspend the card, or remove what is in the way. The server tries again at least every 30 seconds.");
-    /** Without a refusal, the suspension may still be on its way. */
+    /** Until then, the suspension may still be on its way. */
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
     @Override
@@ -37,22 +37,9 @@ record LostCardAlarms(LostReports lost) implements AlarmSource {
             findings.raise(new Finding(
                             HAS_SERVICE.at(new Resource(new TargetId(card.target()), card.card())),
                             Severity.MAJOR,
-                            "An automatic undo has resumed this SIM card, which its owner has reported lost. "
-                                    + obstacle(card.refusedBy()))
-                    .after(card.refusedBy() == null ? PATIENCE : Duration.ZERO));
+                            "An automatic undo has resumed this SIM card, which its owner has reported lost. The server has not been able to suspend it again, and its log says why")
+                    .after(PATIENCE));
         }
-    }
-
-    /** A refusal's own words name rules, people and other objects, so only the log has them. */
-    private static String obstacle(@Nullable Check check) {
-        return switch (check) {
-            case LOCK ->
-                "A commit that waits for confirmation locks the enterprise. Confirm or cancel that commit: trimtab pending";
-            case APPROVAL ->
-                "An approval rule covers the card. Open a change request that sets its status to suspended, and have the request approved";
-            case OWNERSHIP -> "Git or a service owns the card. Set its status to suspended there";
-            case null, default -> "The server has not been able to suspend it again, and its log says why";
-        };
     }
 
     @Override

@@ -74,24 +74,17 @@ final class LostCardKeeper {
                 if (!now.isBefore(retry.due())) {
                     int failures = retry.failures() + 1;
                     retries.put(row.id(), new Retry(failures, now.plus(BACKOFF.after(failures))));
-                    noteRefusal(row, e, failures);
+                    logRefusal(card, e, failures);
                 }
             }
         }
     }
 
-    /** The same checks apply as to the owner's report. The dry run keeps each try from leaving a branch in Git. Returns whether it is done. */
+    /** Returns whether the card is suspended now. */
     private boolean suspend(Resumed card) {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             try {
-                suspension(card).ifPresent(command -> {
-                    Objection.deciding(kernel.transactions().tryOut(command).objections())
-                            .ifPresent(objection -> {
-                                throw new BlockedException(
-                                        objection.check(), new Failure.FailedPrecondition(objection.message()));
-                            });
-                    var _ = kernel.transactions().commit(command);
-                });
+                var _ = suspension(card).map(kernel.transactions()::commit);
                 return true;
             } catch (FailureException e) {
                 if (!(e.failure() instanceof Failure.Conflict)) {
@@ -102,18 +95,12 @@ final class LostCardKeeper {
         return false;
     }
 
-    private void noteRefusal(Table.Row<Resumed> row, FailureException refusal, int failures) {
-        Resumed card = row.value();
+    private void logRefusal(Resumed card, FailureException refusal, int failures) {
         if (Backoff.isLogged(failures)) {
             log.atWarn()
                     .addKeyValue("target", card.target())
                     .addKeyValue("reason", refusal.failure().message())
                     .log("a lost SIM card is not suspended again yet");
-        }
-        Check check = refusal instanceof BlockedException blocked ? blocked.check() : null;
-        if (check != card.refusedBy()) {
-            var _ = kernel.store()
-                    .change(List.of(row.replacement(new Resumed(card.target(), card.card(), card.owner(), check))));
         }
     }
 

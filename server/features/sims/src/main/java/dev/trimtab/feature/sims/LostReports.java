@@ -2,6 +2,7 @@ package dev.trimtab.feature.sims;
 
 import static dev.trimtab.engine.json.Jackson.JSON;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.log.Codec;
 import dev.trimtab.core.log.RecordChange;
@@ -25,16 +26,9 @@ final class LostReports {
     /** @param endedAt the revision that has given the card its service back; 0 before that */
     record Report(String owner, String time, long endedAt) {}
 
-    /**
-     * A lost card to which an automatic undo has given service.
-     *
-     * @param refusedBy the check that has refused its last suspension; null until one has
-     */
-    record Resumed(
-            String target,
-            String card,
-            String owner,
-            @Nullable Check refusedBy) {}
+    /** A lost card to which an automatic undo has given service. The records of release 0.9.0 have one more member. */
+    @JsonIgnoreProperties("refusedBy")
+    record Resumed(String target, String card, String owner) {}
 
     private final Table<Report> table;
     private final Table<Resumed> resumed;
@@ -83,7 +77,7 @@ final class LostReports {
         return table.get(id(target, card))
                 .filter(report -> report.endedAt() == 0)
                 .map(report -> resumed.change(
-                        id(target, card), new Resumed(target.value(), path.toString(), report.owner(), null)));
+                        id(target, card), new Resumed(target.value(), path.toString(), report.owner())));
     }
 
     boolean isOpen(TargetId target, DataNode card) {

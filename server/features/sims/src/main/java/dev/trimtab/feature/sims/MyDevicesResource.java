@@ -1,5 +1,12 @@
 package dev.trimtab.feature.sims;
 
+import dev.trimtab.southbound.control.Backends;
+import dev.trimtab.model.Revision;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.core.log.TargetResult;
+import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.southbound.service.BackendResults;
+import java.time.Duration;
 import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.contract.sims.MyDeviceDto;
 import dev.trimtab.contract.sims.MyDevicesDto;
@@ -35,11 +42,16 @@ final class MyDevicesResource {
     /** How often a report is made anew because somebody else has changed the enterprise meanwhile. */
     private static final int ATTEMPTS = 10;
 
+    /** How long the answer to a report waits for the core. */
+    private static final Duration CORE_WAIT = Duration.ofSeconds(10);
+
     private final Kernel kernel;
+    private final Backends backends;
     private final LostReports lost;
     private final DeviceOwners owners = new DeviceOwners();
 
-    MyDevicesResource(Kernel kernel) {
+    MyDevicesResource(Kernel kernel, Backends backends) {
+        this.backends = backends;
         this.kernel = kernel;
         this.lost = new LostReports(kernel.store());
     }
@@ -71,25 +83,42 @@ final class MyDevicesResource {
         for (int attempt = 1; ; attempt++) {
             OwnedDevice device = require(call);
             try {
-                switch (device.status()) {
-                    case "active", "disabled", SiteCards.IN_STOCK -> suspend(device, call.principal());
-                    case "suspended" ->
+                return switch (device.status()) {
+                    case "active", "disabled", SiteCards.IN_STOCK -> {
+                        CommitResult commit = suspend(device, call.principal());
+                        yield answer(call, commit.index(), commit.revisions());
+                    }
+                    case "suspended" -> {
                         lost.add(
                                 device.target(),
                                 device.card(Content.CONFIG),
                                 call.principal().subject(),
                                 kernel.clock().instant());
-                    default -> {
-                        return device.dto();
+                        TargetSnapshot present = device.view().snapshot();
+                        yield answer(call, present.transaction(), Map.of(present.target(), present.revision()));
                     }
-                }
-                return require(call).dto();
+                    default -> device.dto();
+                };
             } catch (FailureException e) {
                 if (!(e.failure() instanceof Failure.Conflict) || attempt == ATTEMPTS) {
                     throw withoutDetails(e, device);
                 }
             }
         }
+    }
+
+    /** Waits for the core's answer to a transaction after which the card is suspended. */
+    private MyDeviceDto answer(Call<?> call, long transaction, Map<TargetId, Revision> revisions) {
+        boolean isAtCore = false;
+        try {
+            isAtCore = backends.drives(call.target())
+                    && backends.awaitResults(transaction, revisions, CORE_WAIT).stream()
+                            .anyMatch(result -> result.status() == TargetResult.Status.APPLIED
+                                    || result.status() == TargetResult.Status.DIFFERS);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+        return require(call).dto().withAtCore(isAtCore);
     }
 
     private OwnedDevice require(Call<?> call) {
@@ -112,10 +141,10 @@ final class MyDevicesResource {
     }
 
     /** The expected revision makes sure that the device still has this owner and this card. */
-    private void suspend(OwnedDevice device, Principal owner) {
+    private CommitResult suspend(OwnedDevice device, Principal owner) {
         Path status =
                 SiteCards.card(SiteCards.site(device.site()), device.cardId()).child("status");
-        kernel.transactions()
+        return kernel.transactions()
                 .commit(new Command(
                                 new Principal(owner.subject(), Set.of("administrator"), owner.method(), owner.origin()),
                                 List.of(Operation.Replace.ofJson(device.target(), status, "\"suspended\"")),
@@ -141,7 +170,7 @@ final class MyDevicesResource {
                 .addKeyValue("reason", refusal.failure().message())
                 .log("an owner has reported a device lost, and its SIM card could not be suspended");
         return new Failure.FailedPrecondition(
-                        "Changes to this device are locked, or need an administrator's approval. Call your administrator now to have it suspended.")
+                        "The SIM card of this device could not be suspended. Call your administrator now to have it suspended.")
                 .asException();
     }
 }

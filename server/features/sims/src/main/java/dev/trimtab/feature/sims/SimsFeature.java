@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Imports the files of SIM card vendors into Aether's sites, erases the keys of retired cards, and lets owners report a device lost. */
-public record SimsFeature(Kernel kernel, Erasures erasures, BackendService backends) implements Feature {
+public record SimsFeature(Kernel kernel, Erasures erasures, BackendService backends, Ownership ownership) implements Feature {
 
     public SimsFeature(
             Kernel kernel,
@@ -29,7 +29,7 @@ public record SimsFeature(Kernel kernel, Erasures erasures, BackendService backe
             Ownership ownership,
             SecretHolder workflows,
             BackendService backends) {
-        this(kernel, new Erasures(kernel, changeSets, requests, ownership, workflows), backends);
+        this(kernel, new Erasures(kernel, changeSets, requests, ownership, workflows), backends, ownership);
     }
 
     @Override
@@ -46,6 +46,7 @@ public record SimsFeature(Kernel kernel, Erasures erasures, BackendService backe
     public List<AdmissionCheck> checks() {
         return List.of(
                 new CardEffects(new LostReports(kernel.store())),
+new SuspensionOverrides(ownership),
                 new ImsiWarnings(kernel.targets(), kernel.authorizer()));
     }
 
@@ -70,7 +71,7 @@ public record SimsFeature(Kernel kernel, Erasures erasures, BackendService backe
                 .handle(
                         SimsApi.IMPORT_SIM_CARDS,
                         new SimImportResource(kernel.reads(), kernel.transactions(), api.changes(), api.codec())::post);
-        var own = new MyDevicesResource(kernel);
+        var own = new MyDevicesResource(kernel, backends.results().backends());
         api.routes().answer(SimsApi.LIST_MY_DEVICES, own::list);
         api.routes().answer(SimsApi.REPORT_MY_DEVICE_LOST, own::reportLost);
     }

@@ -65,11 +65,11 @@ final class GnmiInspection implements Inspection, Systems {
     }
 
     @Override
-    public boolean suspend(String configuration) throws BackendUnavailableException {
+    public List<Path> suspend(String configuration) throws BackendUnavailableException {
         try {
-            return ask(Purpose.PURPOSE_SUSPEND, configuration).getDifferencesCount() > 0;
+            return differences(ask(Purpose.PURPOSE_SUSPEND, configuration)).stream().map(Difference::path).toList();
         } catch (BackendRefusedException _) {
-            return false; // an adapter need not know suspensions
+            return List.of(); // an adapter need not know suspensions
         }
     }
 

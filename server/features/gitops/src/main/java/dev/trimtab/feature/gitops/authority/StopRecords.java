@@ -30,14 +30,14 @@ public record StopRecords(Authorities authorities) implements AdmissionCheck {
         }
         List<Path> changed = system.edits().stream().map(Edit::path).toList();
         if (!write.source().is(Trait.STOPS)) {
-            return new Verdict.Allow(authorities.overrides().endStops(changed));
+            return new Verdict.Allow(authorities.overrides().endStops(TargetId.SYSTEM, changed));
         }
         var authority = new Authority(TargetId.SYSTEM, authorities.repositories(write.system()), List.of());
         return new Verdict.Allow(changed.stream()
                 .filter(authority::isLocked)
                 .map(path -> authorities
                         .overrides()
-                        .beginStop(
+                        .beginStop(TargetId.SYSTEM, 
                                 new RulePattern(path),
                                 write.command().principal().subject()))
                 .toList());
