@@ -158,7 +158,7 @@ final class AdapterDriver implements Driver, AutoCloseable {
                             new BackendChange.Replacement(put.path(), put.json().getBytes(StandardCharsets.UTF_8)));
             }
         }
-        List<BackendPreview> previews = new Trial(context, backend)
+        return new Trial(context, backend)
                 .of(
                         change,
                         present,
@@ -171,9 +171,6 @@ final class AdapterDriver implements Driver, AutoCloseable {
                                         List.of(),
                                         false,
                                         gate.undoImports(List.of(LoggedChange.uncommitted(change))))));
-        return context.isSuspension().test(change)
-                ? previews.stream().map(Suspensions::passingRefusal).toList()
-                : previews;
     }
 
     boolean onlyReleases(Lineage change) {

@@ -52,17 +52,6 @@ public record Suspensions(BackendContext context, Backend backend) {
         return arrived;
     }
 
-    /** Corrects the preview of a suspension. An adapter applies a suspension even while it refuses the rest of the configuration. */
-    static BackendPreview passingRefusal(BackendPreview preview) {
-        return preview.outcome() != BackendPreview.Outcome.REFUSED
-                ? preview
-                : new BackendPreview(
-                        preview.backend(),
-                        preview.system(),
-                        BackendPreview.Outcome.CHANGE,
-                        "only the suspension, since it refuses the rest of the configuration: " + preview.text());
-    }
-
     private boolean hasArrived(LoggedChange change) {
         return context.results()
                 .noted(change.transaction(), context.id())
