@@ -131,7 +131,7 @@ slice() {
     await 'pods: shared.' pods_of_cores
     [[ $(api $video) != *'"isolated"'* ]] || fail 'the slice has moved'
     expect "$(attach shared)" '"address"'
-    trimtab delete -t acme "$path/isolation" --yes
+    trimtab delete -t acme "$path/isolation"
 
     step 'the slice moves to a core of its own, and a phone attaches there'
     core_bundle "localhost:5000/trimtab:$version"
@@ -142,7 +142,7 @@ slice() {
     await '"reason"' attach shared
 
     step 'deleting the slice removes its pod'
-    trimtab delete -t acme "$path" --yes
+    trimtab delete -t acme "$path" --allow-effects delete
     await 'pods: shared.' pods_of_cores
     kubectl delete namespace shared "$own" --wait=false
 }

@@ -154,7 +154,7 @@ expect "$(<"$MACHINES/10.200.0.3/etc/rancher/rke2/config.yaml")" "server: https:
 step 'the job refuses what it would change or ignore, and the credentials of another cluster'
 mkdir -p others/{"$NODE_ADDRESS",$worker,10.200.0.3}
 MACHINES=$TMPDIR/others refused 'has credentials named lab'
-trimtab delete -t sites "$cluster/node[name=added]" --yes --wait 300
+trimtab delete -t sites "$cluster/node[name=added]" --allow-effects delete --wait 300
 refused 'the plan removes added'
 trimtab set -t sites "$cluster/node[name=worker]/label[name=rack]/value" three --wait 300
 rm state/*

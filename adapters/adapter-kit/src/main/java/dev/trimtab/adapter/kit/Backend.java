@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.kit;
 
+import java.util.Set;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.util.List;
@@ -176,6 +177,15 @@ public interface Backend extends AutoCloseable {
      * @throws BackendUnavailableException if a system has not taken its suspensions; the server then calls again
      */
     default List<Path> suspend(TargetId target, Configuration withheld) throws BackendException {
+        return List.of();
+    }
+
+    /**
+     * The server was restored, and holds this backend. Suspends only some nodes of a configuration that may be older than the systems.
+     *
+     * @return those of the nodes that have no service now
+     */
+    default List<Path> suspend(TargetId target, Configuration restored, Set<Path> nodes) throws BackendException {
         return List.of();
     }
 

@@ -2,6 +2,9 @@ package dev.trimtab.adapter.kit;
 
 import static dev.trimtab.engine.json.Jackson.JSON;
 
+import java.util.stream.Collectors;
+import dev.trimtab.model.Path;
+import java.util.Set;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.codec.SetExtension;
@@ -55,9 +58,12 @@ final class InspectAnswer {
             case PURPOSE_CORRECTIONS -> add(offered(backend.observer()).takeCorrections(target.id()), answer);
             case PURPOSE_PREPARE_CORRECTION -> backend.prepareCorrection(target.id());
             case PURPOSE_TRUST -> backend.trust(target.id(), request.getSystem());
-            case PURPOSE_SUSPEND ->
-                backend.suspend(target.id(), target.withDefaults(request.getConfiguration()))
+            case PURPOSE_SUSPEND -> {
+                Configuration withheld = target.withDefaults(request.getConfiguration());
+                Set<Path> nodes = request.getNodesList().stream().map(Path::parse).collect(Collectors.toSet());
+                (nodes.isEmpty() ? backend.suspend(target.id(), withheld) : backend.suspend(target.id(), withheld, nodes))
                         .forEach(node -> answer.addDifferencesBuilder().setPath(node.toString()));
+            }
             case PURPOSE_DISCOVER -> {
                 Inspector.Discovery found =
                         offered(backend.inspector()).discover(target.id(), parse(request.getConfiguration()));

@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.open5gs;
 
+import java.util.HashSet;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
@@ -243,23 +244,27 @@ final class TargetClient implements SystemClient {
                 .toList();
     }
 
+    /** The key K shows that a document is the card's. */
     @Override
-    public void suspendAsFound(URI system, List<WantedObject> serving, ConfigNode configuration)
+    public Set<Path> suspendAsFound(URI system, List<WantedObject> wanted, ConfigNode configuration, Set<Path> nodes)
             throws BackendException {
-        Database database = connect(system);
-        Detachments detachments = detachments(system);
-        for (List<String> imsis :
-                Database.portions(serving.stream().map(object -> object.key().name()).toList())) {
-            List<SubscriberDocument> active = database.read(imsis).values().stream()
-                    .filter(SubscriberDocument::isActive)
-                    .toList();
-            if (!active.isEmpty()) {
-                var _ = detachments.prepare(active);
+        Set<Path> suspended = new HashSet<>();
+        for (WantedObject card : wanted.stream().filter(object -> nodes.contains(object.origin())).toList()) {
+            Database database = connect(system);
+            List<String> imsi = List.of(card.key().name());
+            SubscriberDocument found = Objects.requireNonNull(database.read(imsi).get(imsi.getFirst()));
+            if (found.isActive()) {
+                Adoption.requireSameCard(found, Subscriber.of(card.body()));
+                var _ = detachments(system).prepare(List.of(found));
                 shared.context().fence().check();
-                database.write(active.stream().map(DocumentWrites::suspend).toList());
-                detachments.send(imsis);
+                database.write(List.of(DocumentWrites.suspend(found)));
+                detachments(system).send(imsi);
+            }
+            if (found.exists()) {
+                suspended.add(card.origin());
             }
         }
+        return suspended;
     }
 
     @Override

@@ -366,22 +366,33 @@ final class SdCoreClient implements SystemClient {
                 .toList();
     }
 
-    /** A card may have moved to a group that the ledger does not know. */
+    /** The core has to show one of the wanted groups. Any other group may be somebody else's, so a card in it keeps its service. */
     @Override
-    public void suspendAsFound(URI core, List<WantedObject> serving, ConfigNode configuration) throws BackendException {
-        Set<String> barred = new HashSet<>();
-        serving.forEach(group -> barred.addAll(Bodies.imsis(group.body())));
-        barred.retainAll(SimCards.barred(configuration));
-        for (String name : objects.names(core, Kinds.DEVICE_GROUP)) {
+    public Set<Path> suspendAsFound(URI core, List<WantedObject> wanted, ConfigNode configuration, Set<Path> nodes)
+            throws BackendException {
+        Set<ObjectKey> own = wanted.stream()
+                .map(WantedObject::key)
+                .filter(key -> key.kind().equals(Kinds.DEVICE_GROUP))
+                .collect(Collectors.toSet());
+        Map<String, Path> cards = SimCards.barredAmong(nodes, configuration);
+        Set<Path> suspended = new HashSet<>(cards.values());
+        boolean isRecognised = false;
+        for (String name : own.isEmpty() ? Set.<String>of() : objects.names(core, Kinds.DEVICE_GROUP)) {
             var group = new ObjectKey(Kinds.DEVICE_GROUP, core, name);
-            if (objects.read(group).orElse(null) instanceof ObjectNode held
-                    && !Collections.disjoint(barred, Bodies.imsis(held))) {
+            JsonNode held = objects.read(group).orElse(MissingNode.getInstance());
+            Set<String> served = Bodies.imsis(held);
+            served.retainAll(cards.keySet());
+            isRecognised |= own.contains(group);
+            if (!own.contains(group)) {
+                served.forEach(imsi -> suspended.remove(cards.get(imsi)));
+            } else if (!served.isEmpty()) {
                 ObjectNode body = held.deepCopy();
-                body.withArrayProperty("imsis").removeIf(imsi -> barred.contains(imsi.asText()));
+                body.withArrayProperty("imsis").removeIf(imsi -> served.contains(imsi.asText()));
                 attached().context().fence().check();
                 rewrite(group, body);
             }
         }
+        return isRecognised ? suspended : Set.of();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.sdcore;
 
+import dev.trimtab.model.Path;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -170,6 +171,17 @@ final class SimCards {
         }
         barred.removeAll(served);
         return barred;
+    }
+
+    /** The paths of some cards that have no service, by their IMSIs. */
+    static Map<String, Path> barredAmong(Set<Path> cards, ConfigNode configuration) {
+        Set<String> barred = barred(configuration);
+        Map<String, Path> found = new HashMap<>();
+        configuration.entries("onf-site:site", "site-id").stream()
+                .flatMap(site -> site.entries("sim-card", "sim-id").stream())
+                .filter(card -> cards.contains(card.path()))
+                .forEach(card -> card.optionalText("imsi").filter(barred::contains).ifPresent(imsi -> found.put(imsi, card.path())));
+        return found;
     }
 
     /** The values that would suspend the served cards with these IMSIs. */

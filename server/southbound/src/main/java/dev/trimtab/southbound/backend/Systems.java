@@ -33,8 +33,12 @@ public interface Systems {
         throw new BackendRefusedException("this adapter does not ask its systems who they are");
     }
 
-    /** Sends nothing of a configuration but its suspensions, such as those of SIM cards. Returns the nodes that this call has suspended. */
-    default List<Path> suspend(String configuration) throws BackendUnavailableException {
+    /**
+     * Sends nothing of a configuration but its suspensions, such as those of SIM cards. Returns the nodes that this call has suspended.
+     *
+     * @param only after a restore, the nodes to suspend; otherwise empty
+     */
+    default List<Path> suspend(String configuration, List<Path> only) throws BackendUnavailableException {
         return List.of();
     }
 

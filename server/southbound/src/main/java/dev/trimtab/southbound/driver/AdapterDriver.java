@@ -224,7 +224,7 @@ final class AdapterDriver implements Driver, AutoCloseable {
         boolean hasEffects = gate.blocks(next, gate.marks(goal));
         if (hasEffects) {
             var _ = sequence.mergeWithNext(next);
-            var _ = new Suspensions(context, backend).send(whole.to(), 0);
+            sendSuspensions(whole);
         }
         return new Event.Chosen(whole, goal, null, List.of(), null, hasEffects, false);
     }
@@ -237,6 +237,9 @@ final class AdapterDriver implements Driver, AutoCloseable {
     public Attempt plan(Command.MakePlan command) throws BackendRefusedException, BackendUnavailableException {
         Goal goal = command.goal();
         consent.require(goal);
+        if (goal.known().hasRefused()) {
+            sendSuspensions(goal);
+        }
         DeliveryPlan plan = plan(goal);
         BackendChange.Marks marks = plan.change().marks();
         boolean lacksPolicy =
@@ -248,6 +251,14 @@ final class AdapterDriver implements Driver, AutoCloseable {
                 !plan.change().isEmpty() || lacksPolicy || goal.known().hasRefused() || gate.isDeferring(),
                 marks != null && marks.undoesImport() && !context.policy().correctsDrift(),
                 null);
+    }
+
+    private void sendSuspensions(Goal goal) {
+        try {
+            results.arrived(new Suspensions(context, backend).send(goal.to()));
+        } catch (BackendUnavailableException _) {
+            // The next round tries again. A suspension that fails must not block the change that would repair its system.
+        }
     }
 
     private DeliveryPlan plan(Goal goal) throws BackendRefusedException, BackendUnavailableException {

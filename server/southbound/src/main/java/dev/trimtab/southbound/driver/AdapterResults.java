@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.driver;
 
+import dev.trimtab.southbound.records.LoggedChange;
 import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.target.TargetSnapshot;
@@ -103,6 +104,11 @@ final class AdapterResults {
             }
         }
         note(sent.transaction(), sent.revision(), ofRest, exceptions(sent, steps));
+    }
+
+    /** Notes changes that have arrived ahead of their Set. */
+    void arrived(List<LoggedChange> changes) {
+        changes.forEach(change -> arrived.add(change.transaction()));
     }
 
     /** Whether a transaction is known to have arrived, whatever is refused of others. */

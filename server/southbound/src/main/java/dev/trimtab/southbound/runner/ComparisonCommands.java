@@ -228,8 +228,7 @@ public final class ComparisonCommands implements Controller {
             return given;
         }
         try {
-            List<Edit> arrived = new Suspensions(context, backend).send(intended, hold.subject().restoredAt());
-            return Nodes.edited(given, arrived.stream().filter(edit -> !Nodes.at(given, edit.path().parent()).isEmpty()).toList());
+            return new Suspensions(context, backend).sendAfterRestore(given, hold.subject().restoredAt(), intended);
         } catch (BackendUnavailableException _) {
             return given; // the comparison gives the reason, and the next one tries again
         }

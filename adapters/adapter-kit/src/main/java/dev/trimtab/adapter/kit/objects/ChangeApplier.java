@@ -176,9 +176,7 @@ final class ChangeApplier {
         List<URI> failing = new ArrayList<>();
         for (URI system : ledger.presentSystems()) {
             List<Path> due = own.suspensions(ledger.settled(system), root);
-            if (!due.isEmpty() && !hasAccepted(target)) {
-                suspendAsFound(target, system, root, failing);
-            } else if (!due.isEmpty() && !systems.of(system).system().suspend(target, root)) {
+            if (!due.isEmpty() && !systems.of(system).system().suspend(target, root)) {
                 failing.add(system);
             }
             suspended.addAll(due);
@@ -189,15 +187,23 @@ final class ChangeApplier {
         return suspended;
     }
 
-    /** Until the adapter has accepted a configuration, its ledger may come from a backup, and so be older than the system. */
-    private void suspendAsFound(TargetId target, URI system, ConfigNode configuration, List<URI> failing) {
-        ManagedSystem managed = systems.of(system).system();
-        try {
-            recognizer.verify(target, system, List.of());
-            managed.suspendAsFound(target, configuration);
-        } catch (BackendException _) {
-            failing.add(system);
+    /** An adapter in its own process has a current ledger. Any other has none after a restore, until it has accepted a configuration. */
+    List<Path> suspend(TargetId target, Configuration restored, Set<Path> nodes) throws BackendException {
+        if (hasAccepted(target)) {
+            return suspend(target, restored);
         }
+        ConfigNode root = ConfigNode.root(restored.json());
+        SystemClient own = client.forTarget(target);
+        own.configure(root);
+        List<Path> suspended = new ArrayList<>();
+        for (var system : translators.of(target).preview(restored.json()).entrySet()) {
+            List<WantedObject> wanted = system.getValue().objects();
+            if (wanted.stream().anyMatch(object -> nodes.stream().anyMatch(node -> node.parent().contains(object.origin())))) {
+                recognizer.require(target, system.getKey());
+                suspended.addAll(own.suspendAsFound(system.getKey(), wanted, root, nodes));
+            }
+        }
+        return suspended;
     }
 
     private void noteCorrection(TargetId target, Map<URI, SystemContent> wanted) {

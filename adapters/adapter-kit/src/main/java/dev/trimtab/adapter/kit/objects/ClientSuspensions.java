@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.kit.objects;
 
+import java.util.Set;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.Inspector;
@@ -19,14 +20,14 @@ public interface ClientSuspensions {
     }
 
     /**
-     * Takes the same service away at a system that may have newer objects than the accepted ones, as after a restore. It reads the system,
-     * and leaves everything else as it is there.
+     * Suspends some nodes after a restore, when no accepted objects are known. It reads the system, and leaves everything else as it is there.
      *
-     * @param serving the accepted objects that {@link #withSuspensions} changes
+     * @param wanted the objects that the configuration asks of the system
+     * @return the nodes that this system is known to give no service now
      */
-    default void suspendAsFound(URI system, List<WantedObject> serving, ConfigNode configuration)
+    default Set<Path> suspendAsFound(URI system, List<WantedObject> wanted, ConfigNode configuration, Set<Path> nodes)
             throws BackendException {
-        throw new BackendRefusedException("this adapter suspends nothing before it has accepted a configuration");
+        return Set.of();
     }
 
     /** The nodes that a configuration suspends, and to which the accepted objects still give service. Calls no system. */

@@ -193,17 +193,6 @@ final class ManagedSystem implements AutoCloseable {
         }
     }
 
-    /** See {@link ClientSuspensions#suspendAsFound}. */
-    void suspendAsFound(TargetId target, ConfigNode configuration) throws BackendException {
-        Ledger ledger = ledgers.of(target);
-        lock.lock();
-        try {
-            writer.suspendAsFound(target, configuration);
-        } finally {
-            saveAndUnlock(ledger);
-        }
-    }
-
     /** See {@link Ledger#noteWanted}. Does not wait for the lock. */
     void noteWanted(TargetId target, List<WantedObject> wanted, ChangeInfo change) {
         writer.noteWanted(target, wanted, change);

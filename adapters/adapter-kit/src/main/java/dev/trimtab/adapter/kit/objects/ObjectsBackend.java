@@ -192,6 +192,11 @@ public final class ObjectsBackend implements Backend {
     }
 
     @Override
+    public List<dev.trimtab.model.Path> suspend(TargetId target, Configuration restored, Set<dev.trimtab.model.Path> nodes) throws BackendException {
+        return changes.suspend(target, restored, nodes);
+    }
+
+    @Override
     public List<Delivery> deliveries(TargetId target) {
         return changes.deliveries(target);
     }

@@ -1,6 +1,5 @@
 package dev.trimtab.adapter.kit.objects;
 
-import java.util.stream.IntStream;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
@@ -168,19 +167,6 @@ record SystemWriter(
                     .log("suspensions not sent yet");
         }
         return false;
-    }
-
-    /** The ledger notes the suspensions, so that a later resumption is sent. */
-    void suspendAsFound(TargetId target, ConfigNode configuration) throws BackendException {
-        Ledger ledger = ledgers.of(target);
-        List<WantedObject> settled = ledger.settled(address);
-        List<WantedObject> next = client.forTarget(target).withSuspensions(settled, configuration);
-        List<Integer> changed = IntStream.range(0, next.size())
-                .filter(i -> !next.get(i).equals(settled.get(i)))
-                .boxed()
-                .toList();
-        client.forTarget(target).suspendAsFound(address, changed.stream().map(settled::get).toList(), configuration);
-        changed.stream().map(next::get).forEach(ledger::noteAccepted);
     }
 
     /** A goal in which the objects of some nodes stay as they are. */
