@@ -171,14 +171,14 @@ class DeviceArchiveTest {
     void spareKeepsTheValuesOfOthersThatLaterUndosAndDeletesHaveLeft() {
         run("set", "-t", target, "/acl/rule[name=dns]", "{\"action\": \"permit\"}", "--wait", "60");
         run("delete", "-t", target, "/acl/rule[name=dns]", "--yes", "--wait", "60");
-        run("set", "-t", target, "/users/user[name=noc]/role", "guest", "--yes", "--wait", "60");
+        run("set", "-t", target, "/users/user[name=noc]/role", "guest", "--allow-effects", "overwrite", "--wait", "60");
         read(target);
         run("undo", Long.toString(lastTransaction()), "--wait", "60");
         run("set", "-t", target, "/acl/rule[name=ntp]", "{\"action\": \"permit\"}", "--wait", "60");
         run("delete", "-t", target, "/acl/rule[name=ntp]", "--yes", "--wait", "60");
         String spare = connect("spare-" + switches, "switch", "");
 
-        run("targets", "replace", target, "--with", spare, "--yes", "--wait", "60");
+        run("targets", "replace", target, "--with", spare, "--yes", "--allow-effects=resume", "--wait", "60");
 
         assertThat(onDevice(spare)).contains("ssh", "deny-all", "noc", "admin");
         assertThat(run("compare", "-t", target, "--with", spare)).contains("no difference");
@@ -238,7 +238,7 @@ class DeviceArchiveTest {
                 .contains("revives the account");
         assertThat(lastTransaction()).isEqualTo(transaction);
 
-        run("go-back", target, "--at", friday, "--yes", "--wait", "60");
+        run("go-back", target, "--at", friday, "--yes", "--allow-effects=delete,resume", "--wait", "60");
         assertThat(onDevice(target)).contains("noc", "permit", "deny-all").doesNotContain("new");
 
         run("undo", Long.toString(lastTransaction()), "--wait", "60");
@@ -280,7 +280,7 @@ class DeviceArchiveTest {
                     .containsOnlyOnce("from then on")
                     .doesNotContain("old-word", "new-word", "bobs-word", "eves-word");
 
-            run("go-back", "box", "--at", then, "--yes", "--wait", "60");
+            run("go-back", "box", "--at", then, "--yes", "--allow-effects=delete,resume", "--wait", "60");
             assertThat(box.configuration("box").orElseThrow())
                     .contains("old-word", "bobs-word", "$6$salt$new")
                     .doesNotContain("eve");
@@ -313,7 +313,7 @@ class DeviceArchiveTest {
             box.delete("gate", "/accounts/user[name=ann]");
             box.configure("gate", "/accounts/user[name=eve]", "{\"password\": \"$6$salt$eve\"}");
             Program olga = logIn("olga", PASSWORD);
-            String[] verified = {"go-back", "gate", "--at", then, "--yes", "--verify", "--settle", "1s"};
+            String[] verified = {"go-back", "gate", "--at", then, "--yes", "--allow-effects=delete,resume,overwrite", "--verify", "--settle", "1s"};
 
             assertThat(olga.run(verified).err()).contains("an undo could not repair", "user[name=eve]");
 
@@ -426,7 +426,7 @@ class DeviceArchiveTest {
         device.configure(spare, "/users/user[name=factory]", "{\"role\": \"admin\"}");
         connect(spare, "switch", "");
 
-        assertThat(trimtab.run("targets", "replace", target, "--with", spare, "--yes", "--wait", "60")
+        assertThat(trimtab.run("targets", "replace", target, "--with", spare, "--yes", "--allow-effects=delete,resume", "--wait", "60")
                         .text())
                 .contains("deletes the account /users/user[name=factory]");
 
