@@ -1,12 +1,12 @@
 package dev.trimtab.cli.common;
 
-import java.io.IOException;
 import dev.trimtab.client.Answer;
 import dev.trimtab.client.ApiClient;
 import dev.trimtab.client.ApiRequest;
 import dev.trimtab.client.WrongInputException;
 import dev.trimtab.contract.common.ApiChangeDto;
 import dev.trimtab.contract.common.ApiEffectDto;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -66,8 +66,9 @@ public final class ChangeOutput extends Arguments {
 
     /** Makes a change and gives the exit code. A person at a terminal is asked first if it overwrites or destroys something. */
     public int make(ApiClient api, ApiRequest request, ChangeOptions options) throws IOException {
-        ApiChangeDto preview =
-                (terminal.isInteractive() || options.yes()) && !options.dryRun() ? preview(api, request, options) : null;
+        ApiChangeDto preview = (terminal.isInteractive() || options.yes()) && !options.dryRun()
+                ? preview(api, request, options)
+                : null;
         if (preview != null && (options.yes() || !options.allows(preview))) {
             show(options.yes() ? List.of() : printer.harm(preview));
             if (!options.confirms(terminal, preview)) {

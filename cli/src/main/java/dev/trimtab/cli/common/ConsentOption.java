@@ -1,20 +1,20 @@
 package dev.trimtab.cli.common;
 
-import dev.trimtab.contract.common.ApiChangeDto;
-import dev.trimtab.cli.text.ChangeText;
-import dev.trimtab.cli.text.Plain;
-import java.util.Optional;
-import java.io.IOException;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.cli.client.Call;
+import dev.trimtab.cli.text.ChangeText;
+import dev.trimtab.cli.text.Plain;
 import dev.trimtab.client.Answer;
 import dev.trimtab.client.ApiClient;
 import dev.trimtab.client.ApiRequest;
 import dev.trimtab.client.Problem;
 import dev.trimtab.client.RefusedException;
+import dev.trimtab.contract.common.ApiChangeDto;
 import dev.trimtab.contract.common.ApiEffectDto;
+import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
@@ -61,9 +61,9 @@ public final class ConsentOption extends Arguments {
     public boolean confirms(Terminal terminal, boolean yes, String question, ApiChangeDto preview, boolean overwrites)
             throws IOException {
         if (yes) {
-            obstacle(preview, overwrites)
-                    .ifPresent(text -> terminal.err().println("trimtab: refused, nothing was changed: " + text));
-            return obstacle(preview, overwrites).isEmpty();
+            Optional<String> obstacle = obstacle(preview, overwrites);
+            obstacle.ifPresent(text -> terminal.err().println("trimtab: refused, nothing was changed: " + text));
+            return obstacle.isEmpty();
         }
         if (!terminal.agrees(question)) {
             terminal.err().println("trimtab: nothing was changed");
@@ -131,7 +131,11 @@ public final class ConsentOption extends Arguments {
     }
 
     static List<ApiEffectDto> effects(Problem refusal) {
-        return refusal.document().path("effects").valueStream().map(ApiEffectDto::of).toList();
+        return refusal.document()
+                .path("effects")
+                .valueStream()
+                .map(ApiEffectDto::of)
+                .toList();
     }
 
     private String text() {

@@ -125,7 +125,7 @@ class RemovedTargetTest {
                     new BackendRecords(server.store(), BackendId.of(SHOP)),
                     new Overwritten(server.store()),
                     (_, _) -> false,
-_ -> false);
+                    _ -> false);
             var holds = new Holds(server.store(), server.targets(), Stream::empty);
             Hold hold = holds.of(context.id(), context.connection().location(), false);
             var runner = new Runner(

@@ -51,7 +51,8 @@ class DestructiveCommandTest {
             assertThat(atATerminal(second, "").out())
                     .containsSubsequence("nothing was changed", UNINSTALL)
                     .doesNotContain(QUESTION);
-            assertThat(atATerminal(second.with("--allow-effects", "uninstall"), "").out())
+            assertThat(atATerminal(second.with("--allow-effects", "uninstall"), "")
+                            .out())
                     .containsSubsequence("committed", UNINSTALL)
                     .doesNotContain(QUESTION);
             assertThat(atATerminal(trimtab.with("set", "-t", "edge", "/cluster[name=edge-03]/description", "new"), "")

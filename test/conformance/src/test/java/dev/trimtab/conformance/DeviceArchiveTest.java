@@ -313,7 +313,17 @@ class DeviceArchiveTest {
             box.delete("gate", "/accounts/user[name=ann]");
             box.configure("gate", "/accounts/user[name=eve]", "{\"password\": \"$6$salt$eve\"}");
             Program olga = logIn("olga", PASSWORD);
-            String[] verified = {"go-back", "gate", "--at", then, "--yes", "--allow-effects=delete,resume,overwrite", "--verify", "--settle", "1s"};
+            String[] verified = {
+                "go-back",
+                "gate",
+                "--at",
+                then,
+                "--yes",
+                "--allow-effects=delete,resume,overwrite",
+                "--verify",
+                "--settle",
+                "1s"
+            };
 
             assertThat(olga.run(verified).err()).contains("an undo could not repair", "user[name=eve]");
 
@@ -426,7 +436,16 @@ class DeviceArchiveTest {
         device.configure(spare, "/users/user[name=factory]", "{\"role\": \"admin\"}");
         connect(spare, "switch", "");
 
-        assertThat(trimtab.run("targets", "replace", target, "--with", spare, "--yes", "--allow-effects=delete,resume", "--wait", "60")
+        assertThat(trimtab.run(
+                                "targets",
+                                "replace",
+                                target,
+                                "--with",
+                                spare,
+                                "--yes",
+                                "--allow-effects=delete,resume",
+                                "--wait",
+                                "60")
                         .text())
                 .contains("deletes the account /users/user[name=factory]");
 

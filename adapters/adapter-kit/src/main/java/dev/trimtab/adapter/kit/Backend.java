@@ -1,11 +1,11 @@
 package dev.trimtab.adapter.kit;
 
-import java.util.Set;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**

@@ -2,20 +2,20 @@ package dev.trimtab.adapter.kit;
 
 import static dev.trimtab.engine.json.Jackson.JSON;
 
-import java.util.stream.Collectors;
-import dev.trimtab.model.Path;
-import java.util.Set;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.codec.SetExtension;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.json.SyntaxErrors;
+import dev.trimtab.model.Path;
 import dev.trimtab.proto.gnmi.GetResponse;
 import dev.trimtab.proto.v1.InspectRequest;
 import dev.trimtab.proto.v1.InspectResponse;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Answers the server's questions to an {@link Inspector} or an {@link Observer}. */
 final class InspectAnswer {
@@ -60,8 +60,11 @@ final class InspectAnswer {
             case PURPOSE_TRUST -> backend.trust(target.id(), request.getSystem());
             case PURPOSE_SUSPEND -> {
                 Configuration withheld = target.withDefaults(request.getConfiguration());
-                Set<Path> nodes = request.getNodesList().stream().map(Path::parse).collect(Collectors.toSet());
-                (nodes.isEmpty() ? backend.suspend(target.id(), withheld) : backend.suspend(target.id(), withheld, nodes))
+                Set<Path> nodes =
+                        request.getNodesList().stream().map(Path::parse).collect(Collectors.toSet());
+                (nodes.isEmpty()
+                                ? backend.suspend(target.id(), withheld)
+                                : backend.suspend(target.id(), withheld, nodes))
                         .forEach(node -> answer.addDifferencesBuilder().setPath(node.toString()));
             }
             case PURPOSE_DISCOVER -> {

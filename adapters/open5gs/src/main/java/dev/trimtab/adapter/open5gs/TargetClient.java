@@ -1,6 +1,5 @@
 package dev.trimtab.adapter.open5gs;
 
-import java.util.HashSet;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
@@ -26,6 +25,7 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -249,10 +249,13 @@ final class TargetClient implements SystemClient {
     public Set<Path> suspendAsFound(URI system, List<WantedObject> wanted, ConfigNode configuration, Set<Path> nodes)
             throws BackendException {
         Set<Path> suspended = new HashSet<>();
-        for (WantedObject card : wanted.stream().filter(object -> nodes.contains(object.origin())).toList()) {
+        for (WantedObject card : wanted.stream()
+                .filter(object -> nodes.contains(object.origin()))
+                .toList()) {
             Database database = connect(system);
             List<String> imsi = List.of(card.key().name());
-            SubscriberDocument found = Objects.requireNonNull(database.read(imsi).get(imsi.getFirst()));
+            SubscriberDocument found =
+                    Objects.requireNonNull(database.read(imsi).get(imsi.getFirst()));
             if (found.isActive()) {
                 Adoption.requireSameCard(found, Subscriber.of(card.body()));
                 var _ = detachments(system).prepare(List.of(found));

@@ -1,7 +1,5 @@
 package dev.trimtab.adapter.sdcore;
 
-import java.util.LinkedHashMap;
-import java.net.URI;
 import dev.trimtab.adapter.kit.Configuration;
 import dev.trimtab.adapter.kit.DestructiveEffect;
 import dev.trimtab.adapter.kit.EffectAnalyzer;
@@ -9,8 +7,10 @@ import dev.trimtab.adapter.kit.objects.ConfigNode;
 import dev.trimtab.adapter.kit.objects.UntranslatableException;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,14 +64,16 @@ final class CoreLosses implements EffectAnalyzer {
     private static Stream<DestructiveEffect> restarts(ConfigNode site, ConfigNode next) {
         Map<Pool, String> before = subnets(site);
         return subnets(next).entrySet().stream()
-                .filter(pool -> !before.getOrDefault(pool.getKey(), pool.getValue()).equals(pool.getValue()))
+                .filter(pool ->
+                        !before.getOrDefault(pool.getKey(), pool.getValue()).equals(pool.getValue()))
                 .map(Map.Entry::getKey)
-                .map(pool -> new DestructiveEffect(
-                        pool.core().toString(),
-                        DestructiveEffect.Kind.INTERRUPT,
-                        pool.group().child("ip-domain"),
-                        "gives the device group " + pool.name()
-                                + " another subnet, which restarts all address pools of the core, so that two devices can get one address"));
+                .map(
+                        pool -> new DestructiveEffect(
+                                pool.core().toString(),
+                                DestructiveEffect.Kind.INTERRUPT,
+                                pool.group().child("ip-domain"),
+                                "gives the device group " + pool.name()
+                                        + " another subnet, which restarts all address pools of the core, so that two devices can get one address"));
     }
 
     private record Pool(URI core, Path group, String name) {}
@@ -84,7 +86,8 @@ final class CoreLosses implements EffectAnalyzer {
                     for (ConfigNode group : SdCoreTranslation.groups(site, slice)) {
                         subnets.put(
                                 new Pool(core, group.path(), group.key("device-group-id")),
-                                site.entry("ip-domain", "ip-domain-id", group, "ip-domain").text("subnet"));
+                                site.entry("ip-domain", "ip-domain-id", group, "ip-domain")
+                                        .text("subnet"));
                     }
                 }
             } catch (UntranslatableException _) {

@@ -1,6 +1,5 @@
 package dev.trimtab.adapter.sdcore;
 
-import dev.trimtab.model.Path;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -11,6 +10,7 @@ import dev.trimtab.adapter.kit.objects.ObjectKey;
 import dev.trimtab.adapter.kit.objects.UntranslatableException;
 import dev.trimtab.adapter.kit.objects.Wanted;
 import dev.trimtab.adapter.kit.objects.WantedObject;
+import dev.trimtab.model.Path;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -180,7 +180,9 @@ final class SimCards {
         configuration.entries("onf-site:site", "site-id").stream()
                 .flatMap(site -> site.entries("sim-card", "sim-id").stream())
                 .filter(card -> cards.contains(card.path()))
-                .forEach(card -> card.optionalText("imsi").filter(barred::contains).ifPresent(imsi -> found.put(imsi, card.path())));
+                .forEach(card -> card.optionalText("imsi")
+                        .filter(barred::contains)
+                        .ifPresent(imsi -> found.put(imsi, card.path())));
         return found;
     }
 

@@ -1,6 +1,5 @@
 package dev.trimtab.core.admission;
 
-import java.util.function.Predicate;
 import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.Source;
@@ -30,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
@@ -124,8 +124,9 @@ public final class AdmissionChain {
 
     /** As {@link AdmissionCheck#onlySuspends}, for any check. */
     public boolean onlySuspends(TargetChange change) {
-        return change.migrated().isEmpty() && checks.stream()
-                .anyMatch(check -> check.knowsEffectsIn(change.model()) && check.onlySuspends(change));
+        return change.migrated().isEmpty()
+                && checks.stream()
+                        .anyMatch(check -> check.knowsEffectsIn(change.model()) && check.onlySuspends(change));
     }
 
     /** As {@link AdmissionCheck#goingWith}, for all checks. */

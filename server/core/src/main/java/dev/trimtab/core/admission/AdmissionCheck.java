@@ -1,7 +1,5 @@
 package dev.trimtab.core.admission;
 
-import java.util.function.Predicate;
-import java.util.Optional;
 import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.DestructiveEffect;
@@ -15,7 +13,9 @@ import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Violation;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 

@@ -1,17 +1,17 @@
 package dev.trimtab.core.admission;
 
-import dev.trimtab.core.command.TargetChange;
-import java.util.function.Predicate;
-import java.util.Map;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Source.Trait;
 import dev.trimtab.core.candidate.Candidate;
 import dev.trimtab.core.candidate.UnreadableWrites;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.TargetId;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
 
 /** Recognises a command that only stops something in {@code system}, or only suspends SIM cards. That must be possible whoever owns the values. */
 record Stops(Authorizer authorizer, List<StopValue> values, Predicate<TargetChange> isSuspension) {
@@ -24,7 +24,11 @@ record Stops(Authorizer authorizer, List<StopValue> values, Predicate<TargetChan
                 && !command.is(Trait.PROPOSES)
                 && command.confirmation() == null
                 && (candidate.isOfSystem()
-                        ? parts.size() == 1 && command.is(Trait.INTERACTIVE) && parts.values().stream().flatMap(part -> part.edits().stream()).allMatch(this::stops)
+                        ? parts.size() == 1
+                                && command.is(Trait.INTERACTIVE)
+                                && parts.values().stream()
+                                        .flatMap(part -> part.edits().stream())
+                                        .allMatch(this::stops)
                         : parts.values().stream().allMatch(part -> suspends(command, part.change())))
                 && command.operations().stream().map(Operation::target).allMatch(parts::containsKey)
                 && parts.entrySet().stream()

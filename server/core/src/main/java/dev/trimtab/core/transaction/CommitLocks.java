@@ -69,7 +69,9 @@ final class CommitLocks implements AdmissionCheck {
         List<TargetId> contested = wanted.stream()
                 .filter(target -> everLocked.contains(target) && !ending.contains(Confirmation.LOCKS + target.value()))
                 .toList();
-        if (write.source().is(Trait.STOPS) && confirmation == null && (!write.changesSystem() || leavesUndoPossible(write))) {
+        if (write.source().is(Trait.STOPS)
+                && confirmation == null
+                && (!write.changesSystem() || leavesUndoPossible(write))) {
             return Verdict.ALLOW;
         }
         contested.forEach(target -> requireUnlocked(command.principal(), target));

@@ -593,7 +593,9 @@ public final class ConfirmedCommits {
                     .filter(present -> present.version() == stored.row().version())
                     .isPresent();
             // A conflict comes from a stop that has passed the lock, and the next attempt keeps that stop.
-            throw isSame && !(e.failure() instanceof Failure.Conflict) ? e : new RecordChangedException(stored.row().record().key());
+            throw isSame && !(e.failure() instanceof Failure.Conflict)
+                    ? e
+                    : new RecordChangedException(stored.row().record().key());
         }
     }
 

@@ -71,7 +71,8 @@ final class Rollback {
     private final List<Place> conflicts = new ArrayList<>();
     private final List<Place> erased = new ArrayList<>();
 
-    private Rollback(Transaction transaction, Targets targets, boolean keepsNewer, Predicate<TargetChange> isSuspension) {
+    private Rollback(
+            Transaction transaction, Targets targets, boolean keepsNewer, Predicate<TargetChange> isSuspension) {
         this.isSuspension = isSuspension;
         this.keepsNewer = keepsNewer;
         this.transaction = transaction;
@@ -311,7 +312,9 @@ final class Rollback {
     }
 
     private static boolean deletesEntry(Edit edit) {
-        return edit instanceof Edit.Delete && !edit.path().isRoot() && !edit.path().elements().getLast().keys().isEmpty();
+        return edit instanceof Edit.Delete
+                && !edit.path().isRoot()
+                && !edit.path().elements().getLast().keys().isEmpty();
     }
 
     /** Added and removed values are taken back one by one. This is the edit that would have led from the result to the present list. */

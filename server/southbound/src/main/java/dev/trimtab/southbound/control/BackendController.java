@@ -2,13 +2,12 @@ package dev.trimtab.southbound.control;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.trimtab.core.command.TargetChange;
-import java.util.function.Predicate;
 import dev.trimtab.claims.Claims;
 import dev.trimtab.connections.proxy.Neighbours;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.feed.Change;
 import dev.trimtab.core.feed.SystemSection;
 import dev.trimtab.core.feed.Targets;
@@ -79,6 +78,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the loop of one backend, and tells its state. After a failure it begins again, with a new term and connection. */
@@ -488,7 +488,7 @@ public final class BackendController implements Controller {
                 new BackendRecords(shared.store(), id),
                 shared.overwritten(),
                 shared.environment(),
-shared.isSuspension());
+                shared.isSuspension());
     }
 
     private Event.Connecting connecting(BackendContext context, boolean isRestored) {

@@ -257,7 +257,8 @@ final class AdapterDriver implements Driver, AutoCloseable {
         try {
             results.arrived(new Suspensions(context, backend).send(goal.to()));
         } catch (BackendUnavailableException _) {
-            // The next round tries again. A suspension that fails must not block the change that would repair its system.
+            // The next round tries again. A suspension that fails must not block the change that would repair its
+            // system.
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.trimtab.southbound.driver;
 
-import dev.trimtab.southbound.records.LoggedChange;
 import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.target.TargetSnapshot;
@@ -16,6 +15,7 @@ import dev.trimtab.southbound.backend.Remark;
 import dev.trimtab.southbound.plan.route.Backlog;
 import dev.trimtab.southbound.records.BackendContext;
 import dev.trimtab.southbound.records.ChangeLog;
+import dev.trimtab.southbound.records.LoggedChange;
 import dev.trimtab.southbound.records.Results;
 import dev.trimtab.southbound.state.Accounting;
 import java.time.InstantSource;

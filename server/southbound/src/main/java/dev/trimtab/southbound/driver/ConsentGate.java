@@ -54,7 +54,8 @@ final class ConsentGate {
         }
         Systems systems = backend.systems().orElse(null);
         if (systems != null && context.lease().isOurs()) {
-            hasSuspended |= !systems.suspend(JsonWriter.text(next.model().root(), next.root()), List.of()).isEmpty();
+            hasSuspended |= !systems.suspend(JsonWriter.text(next.model().root(), next.root()), List.of())
+                    .isEmpty();
         }
         throw new BackendRefusedException("the change is held back, because nobody has allowed its effects"
                 + (hasSuspended ? "; the suspensions are applied all the same. " : ". ")

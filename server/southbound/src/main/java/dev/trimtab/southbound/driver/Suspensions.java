@@ -1,9 +1,5 @@
 package dev.trimtab.southbound.driver;
 
-import dev.trimtab.southbound.diff.Nodes;
-import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Stream;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.JsonWriter;
@@ -12,12 +8,15 @@ import dev.trimtab.model.Path;
 import dev.trimtab.southbound.apply.ResultRecorder;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
-import dev.trimtab.southbound.backend.Systems;
+import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.records.BackendContext;
 import dev.trimtab.southbound.records.LoggedChange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** Sends the suspensions of SIM cards ahead of the changes that have to wait, and records their results. Source: ADR 241. */
 public record Suspensions(BackendContext context, Backend backend) {
@@ -36,7 +35,8 @@ public record Suspensions(BackendContext context, Backend backend) {
     public TargetSnapshot sendAfterRestore(TargetSnapshot restored, long restoredAt, TargetSnapshot intended)
             throws BackendUnavailableException {
         List<LoggedChange> changes = waiting(intended).stream()
-                .filter(one -> one.transaction() >= restoredAt && one.change().model().equals(restored.model().id()))
+                .filter(one -> one.transaction() >= restoredAt
+                        && one.change().model().equals(restored.model().id()))
                 .toList();
         List<Edit> edits = edits(changes, restored).stream()
                 .filter(edit -> edit instanceof Edit.Put put
@@ -80,7 +80,8 @@ public record Suspensions(BackendContext context, Backend backend) {
         for (LoggedChange change : changes) {
             if (hasArrived(change)) {
                 arrived.add(change);
-            } else if (change.edits().stream().allMatch(edit -> cards.contains(edit.path().parent()))) {
+            } else if (change.edits().stream()
+                    .allMatch(edit -> cards.contains(edit.path().parent()))) {
                 record(change);
                 arrived.add(change);
             }
@@ -98,8 +99,9 @@ public record Suspensions(BackendContext context, Backend backend) {
     private void record(LoggedChange change) {
         var recorder = new ResultRecorder(context);
         try {
-            recorder.add(Stream.of(recorder.result(change.transaction(), change.revision(), TargetResult.Status.APPLIED, "")
-                    .isolated()));
+            recorder.add(
+                    Stream.of(recorder.result(change.transaction(), change.revision(), TargetResult.Status.APPLIED, "")
+                            .isolated()));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }

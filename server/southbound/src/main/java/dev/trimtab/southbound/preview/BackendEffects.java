@@ -1,6 +1,5 @@
 package dev.trimtab.southbound.preview;
 
-import dev.trimtab.southbound.backend.Remark;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.Notices;
@@ -16,6 +15,7 @@ import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.backend.Remark;
 import dev.trimtab.southbound.control.BackendController;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.driver.BackendPreview;
@@ -232,7 +232,9 @@ public final class BackendEffects implements EffectSource {
                     : Backend.Forecast.NONE;
             forecast.warnings().forEach(text -> warnings.add(target + ": " + text));
             if (forecast.remarks().stream().anyMatch(Remark::awaitsAttach)) {
-                warnings.add(target + ": Attached devices get this change when they attach again. Until then, their sessions last as they are.");
+                warnings.add(
+                        target
+                                + ": Attached devices get this change when they attach again. Until then, their sessions last as they are.");
             }
             forecast.remarks().stream()
                     .filter(one -> !one.awaitsAttach())

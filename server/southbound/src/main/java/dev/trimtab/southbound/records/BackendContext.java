@@ -1,8 +1,7 @@
 package dev.trimtab.southbound.records;
 
-import dev.trimtab.core.command.TargetChange;
-import java.util.function.Predicate;
 import dev.trimtab.claims.Claims;
+import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.target.ConnectionSettings;
@@ -23,6 +22,7 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** One backend's settings and state, with the server's services that its reconciler and its drift check use. */

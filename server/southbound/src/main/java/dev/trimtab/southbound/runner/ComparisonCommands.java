@@ -1,6 +1,5 @@
 package dev.trimtab.southbound.runner;
 
-import dev.trimtab.southbound.driver.Suspensions;
 import com.google.common.collect.Maps;
 import dev.trimtab.core.port.audit.AuditEvent;
 import dev.trimtab.core.runtime.Pacer;
@@ -24,6 +23,7 @@ import dev.trimtab.southbound.drift.Corrections;
 import dev.trimtab.southbound.driver.DeviceDriver;
 import dev.trimtab.southbound.driver.Driver;
 import dev.trimtab.southbound.driver.Drivers;
+import dev.trimtab.southbound.driver.Suspensions;
 import dev.trimtab.southbound.hold.Hold;
 import dev.trimtab.southbound.loop.BackendState;
 import dev.trimtab.southbound.loop.Command;
@@ -228,7 +228,8 @@ public final class ComparisonCommands implements Controller {
             return given;
         }
         try {
-            return new Suspensions(context, backend).sendAfterRestore(given, hold.subject().restoredAt(), intended);
+            return new Suspensions(context, backend)
+                    .sendAfterRestore(given, hold.subject().restoredAt(), intended);
         } catch (BackendUnavailableException _) {
             return given; // the comparison gives the reason, and the next one tries again
         }

@@ -198,7 +198,9 @@ final class ChangeApplier {
         List<Path> suspended = new ArrayList<>();
         for (var system : translators.of(target).preview(restored.json()).entrySet()) {
             List<WantedObject> wanted = system.getValue().objects();
-            if (wanted.stream().anyMatch(object -> nodes.stream().anyMatch(node -> node.parent().contains(object.origin())))) {
+            if (wanted.stream()
+                    .anyMatch(object ->
+                            nodes.stream().anyMatch(node -> node.parent().contains(object.origin())))) {
                 recognizer.require(target, system.getKey());
                 suspended.addAll(own.suspendAsFound(system.getKey(), wanted, root, nodes));
             }

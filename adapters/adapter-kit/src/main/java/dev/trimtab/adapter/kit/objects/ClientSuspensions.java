@@ -1,12 +1,11 @@
 package dev.trimtab.adapter.kit.objects;
 
-import java.util.Set;
-import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.Inspector;
 import dev.trimtab.model.Path;
 import java.net.URI;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /** For a system that must take access away even while it refuses a change. Optional abilities of a {@link SystemClient}. */

@@ -192,7 +192,8 @@ public final class ObjectsBackend implements Backend {
     }
 
     @Override
-    public List<dev.trimtab.model.Path> suspend(TargetId target, Configuration restored, Set<dev.trimtab.model.Path> nodes) throws BackendException {
+    public List<dev.trimtab.model.Path> suspend(
+            TargetId target, Configuration restored, Set<dev.trimtab.model.Path> nodes) throws BackendException {
         return changes.suspend(target, restored, nodes);
     }
 

@@ -1,7 +1,5 @@
 package dev.trimtab.feature.gitops;
 
-import dev.trimtab.core.command.DestructiveEffect;
-import dev.trimtab.core.command.Consent;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Maps;
 import dev.trimtab.adapter.git.GitSettings;
@@ -17,6 +15,8 @@ import dev.trimtab.api.sequence.World;
 import dev.trimtab.claims.Claims;
 import dev.trimtab.claims.NodeKey;
 import dev.trimtab.connections.CredentialSource;
+import dev.trimtab.core.command.Consent;
+import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.target.AdapterAccess;
 import dev.trimtab.documents.Sealed;
 import dev.trimtab.engine.failure.FailureException;
@@ -124,7 +124,9 @@ public final class GitSteps implements Steps {
             GitOps gitOps = gitOps(world.leader());
             gitOps.sync(World.ANN, "main", false);
             // A target that has missed a commit is held back when its repository is no longer followed.
-            world.targets().forEach(target -> World.attempt(() -> gitOps.release(World.ANN, target, true, Consent.of(DestructiveEffect.Kind.DELETE))));
+            world.targets()
+                    .forEach(target -> World.attempt(
+                            () -> gitOps.release(World.ANN, target, true, Consent.of(DestructiveEffect.Kind.DELETE))));
         }
     }
 

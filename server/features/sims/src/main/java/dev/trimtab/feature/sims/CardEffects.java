@@ -1,6 +1,5 @@
 package dev.trimtab.feature.sims;
 
-import java.util.function.Predicate;
 import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.admission.SnapshotChange;
 import dev.trimtab.core.admission.Verdict;
@@ -19,6 +18,7 @@ import dev.trimtab.model.TargetId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Names the changes of SIM cards that need consent, and ends the report of a lost card that gets its service back. Source: ADR 178. */
 record CardEffects(LostReports lost) implements AdmissionCheck {

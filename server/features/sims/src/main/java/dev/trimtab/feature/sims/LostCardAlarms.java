@@ -1,6 +1,5 @@
 package dev.trimtab.feature.sims;
 
-import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.port.alarm.AlarmSource;
 import dev.trimtab.core.port.alarm.AlarmType;
 import dev.trimtab.core.port.alarm.Finding;
@@ -10,7 +9,6 @@ import dev.trimtab.core.port.alarm.Severity;
 import dev.trimtab.model.TargetId;
 import java.time.Duration;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** The lost SIM cards that have service, because {@link LostCardKeeper} cannot suspend them again. */
 record LostCardAlarms(LostReports lost) implements AlarmSource {

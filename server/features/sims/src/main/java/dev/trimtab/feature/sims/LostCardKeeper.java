@@ -2,11 +2,8 @@ package dev.trimtab.feature.sims;
 
 import dev.trimtab.connections.Backoff;
 import dev.trimtab.core.Kernel;
-import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.authz.Principal;
-import dev.trimtab.core.command.BlockedException;
 import dev.trimtab.core.command.Command;
-import dev.trimtab.core.command.Objection;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.log.Table;

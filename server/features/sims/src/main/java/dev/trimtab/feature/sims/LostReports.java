@@ -3,7 +3,6 @@ package dev.trimtab.feature.sims;
 import static dev.trimtab.engine.json.Jackson.JSON;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.log.Codec;
 import dev.trimtab.core.log.RecordChange;
 import dev.trimtab.core.log.RecordStore;
@@ -16,7 +15,6 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The SIM cards whose owners have reported them lost. A report belongs to the IMSI, so it outlasts a new name and a deletion. It ends when
@@ -76,8 +74,8 @@ final class LostReports {
     Optional<RecordChange> overruled(TargetId target, DataNode card, Path path) {
         return table.get(id(target, card))
                 .filter(report -> report.endedAt() == 0)
-                .map(report -> resumed.change(
-                        id(target, card), new Resumed(target.value(), path.toString(), report.owner())));
+                .map(report ->
+                        resumed.change(id(target, card), new Resumed(target.value(), path.toString(), report.owner())));
     }
 
     boolean isOpen(TargetId target, DataNode card) {

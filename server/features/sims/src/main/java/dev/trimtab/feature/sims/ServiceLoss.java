@@ -35,7 +35,9 @@ final class ServiceLoss {
         long groups = lost.stream().map(Served::group).distinct().count();
         return lost.isEmpty()
                 ? Optional.empty()
-                : Optional.of(count + (count == 1 ? " device in " : " devices in ") + groups
+                : Optional.of(count
+                        + (count == 1 ? " device in " : " devices in ")
+                        + groups
                         + (groups == 1 ? " group " : " groups ")
                         + (count == 1 ? "loses its service" : "lose their service"));
     }
@@ -54,7 +56,10 @@ final class ServiceLoss {
     private static List<String> groupsAtCores(DataNode site) {
         return site.entries("slice").stream()
                 .filter(slice -> slice.at("isolated", "core-endpoint").exists()
-                        || site.at("connectivity-service", slice.text("connectivity-service").equals("4g") ? "core-4g" : "core-5g", "endpoint")
+                        || site.at(
+                                        "connectivity-service",
+                                        slice.text("connectivity-service").equals("4g") ? "core-4g" : "core-5g",
+                                        "endpoint")
                                 .exists())
                 .flatMap(slice -> slice.entries("device-group").stream())
                 .filter(ServiceLoss::isEnabled)
@@ -64,9 +69,13 @@ final class ServiceLoss {
     }
 
     private static void addMembers(Path place, DataNode site, String group, List<Served> all) {
-        for (DataNode member : site.entry("device-group", "device-group-id", group).entries("device")) {
+        for (DataNode member :
+                site.entry("device-group", "device-group-id", group).entries("device")) {
             String device = member.text("device-id");
-            DataNode card = site.entry("sim-card", "sim-id", site.entry("device", "device-id", device).text("sim-card"));
+            DataNode card = site.entry(
+                    "sim-card",
+                    "sim-id",
+                    site.entry("device", "device-id", device).text("sim-card"));
             if (isEnabled(member) && card.at("imsi").exists() && !CardSuspensions.isSuspended(card)) {
                 all.add(new Served(
                         place.child(new PathElement("device", Map.of("device-id", device))),

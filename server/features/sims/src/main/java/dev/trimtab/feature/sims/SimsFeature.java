@@ -20,7 +20,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** Imports the files of SIM card vendors into Aether's sites, erases the keys of retired cards, and lets owners report a device lost. */
-public record SimsFeature(Kernel kernel, Erasures erasures, BackendService backends, Ownership ownership) implements Feature {
+public record SimsFeature(Kernel kernel, Erasures erasures, BackendService backends, Ownership ownership)
+        implements Feature {
 
     public SimsFeature(
             Kernel kernel,
@@ -46,7 +47,7 @@ public record SimsFeature(Kernel kernel, Erasures erasures, BackendService backe
     public List<AdmissionCheck> checks() {
         return List.of(
                 new CardEffects(new LostReports(kernel.store())),
-new SuspensionOverrides(ownership),
+                new SuspensionOverrides(ownership),
                 new ImsiWarnings(kernel.targets(), kernel.authorizer()));
     }
 

@@ -1,15 +1,15 @@
 package dev.trimtab.feature.sims;
 
-import dev.trimtab.core.authz.RulePattern;
-import dev.trimtab.core.log.RecordChange;
 import dev.trimtab.access.ownership.Ownership;
 import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.admission.SnapshotChange;
 import dev.trimtab.core.admission.Verdict;
 import dev.trimtab.core.admission.Write;
 import dev.trimtab.core.authz.Check;
+import dev.trimtab.core.authz.RulePattern;
 import dev.trimtab.core.authz.Source.Trait;
 import dev.trimtab.core.candidate.Candidate;
+import dev.trimtab.core.log.RecordChange;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
@@ -48,13 +48,17 @@ record SuspensionOverrides(Ownership ownership) implements AdmissionCheck {
     }
 
     private List<RecordChange> ended(TargetId target, Candidate.Part part) {
-        if (part.migrated().isPresent() || ownership.overrides().allowingWrites(target).isEmpty()) {
+        if (part.migrated().isPresent()
+                || ownership.overrides().allowingWrites(target).isEmpty()) {
             return List.of();
         }
         Stream<Path> resumed = CardChange.of(new SnapshotChange(part.before(), part.after()), part.edits()).stream()
                 .filter(CardChange::givesService)
                 .map(CardChange::path);
-        Stream<Path> deleted = part.edits().stream().filter(Edit.Delete.class::isInstance).map(Edit::path);
-        return ownership.overrides().endStops(target, Stream.concat(resumed, deleted).toList());
+        Stream<Path> deleted =
+                part.edits().stream().filter(Edit.Delete.class::isInstance).map(Edit::path);
+        return ownership
+                .overrides()
+                .endStops(target, Stream.concat(resumed, deleted).toList());
     }
 }

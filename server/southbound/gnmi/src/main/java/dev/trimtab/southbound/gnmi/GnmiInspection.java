@@ -68,10 +68,13 @@ final class GnmiInspection implements Inspection, Systems {
     public List<Path> suspend(String configuration, List<Path> only) throws BackendUnavailableException {
         try {
             return differences(ask(InspectRequest.newBuilder()
-                .setPurpose(Purpose.PURPOSE_SUSPEND)
-                .setConfiguration(configuration)
-                .addAllNodes(only.stream().map(Path::toString).toList())
-                .build())).stream().map(Difference::path).toList();
+                            .setPurpose(Purpose.PURPOSE_SUSPEND)
+                            .setConfiguration(configuration)
+                            .addAllNodes(only.stream().map(Path::toString).toList())
+                            .build()))
+                    .stream()
+                    .map(Difference::path)
+                    .toList();
         } catch (BackendRefusedException _) {
             return List.of(); // an adapter need not know suspensions
         }

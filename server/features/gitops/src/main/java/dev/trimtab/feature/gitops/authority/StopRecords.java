@@ -37,7 +37,8 @@ public record StopRecords(Authorities authorities) implements AdmissionCheck {
                 .filter(authority::isLocked)
                 .map(path -> authorities
                         .overrides()
-                        .beginStop(TargetId.SYSTEM, 
+                        .beginStop(
+                                TargetId.SYSTEM,
                                 new RulePattern(path),
                                 write.command().principal().subject()))
                 .toList());

@@ -1,7 +1,5 @@
 package dev.trimtab.feature.gitops.control;
 
-import dev.trimtab.core.command.DestructiveEffect;
-import dev.trimtab.core.command.ConsentRequiredException;
 import dev.trimtab.access.ownership.OwnerSource;
 import dev.trimtab.access.policy.RestoredBindings;
 import dev.trimtab.connections.CredentialsException;
@@ -11,6 +9,8 @@ import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Consent;
+import dev.trimtab.core.command.ConsentRequiredException;
+import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.log.history.VisibleChanges;
 import dev.trimtab.core.read.DataNode;

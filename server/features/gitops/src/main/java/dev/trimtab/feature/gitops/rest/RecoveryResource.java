@@ -2,11 +2,11 @@ package dev.trimtab.feature.gitops.rest;
 
 import static dev.trimtab.contract.Dtos.each;
 
-import dev.trimtab.api.rest.http.WriteOptions;
 import dev.trimtab.access.identity.Account;
 import dev.trimtab.access.identity.People;
 import dev.trimtab.adapter.git.GitSettings;
 import dev.trimtab.api.rest.call.Call;
+import dev.trimtab.api.rest.http.WriteOptions;
 import dev.trimtab.contract.gitops.RecoveryDto;
 import dev.trimtab.contract.gitops.RecoveryRequestDto;
 import dev.trimtab.contract.gitops.UnrestoredTargetDto;
@@ -67,7 +67,8 @@ public record RecoveryResource(GitOps gitOps, People people) {
         gitOps.release(
                 call.principal(),
                 PlanResource.target(call.param("target")),
-                call.query().truth("empty", false), WriteOptions.consent(call.query()));
+                call.query().truth("empty", false),
+                WriteOptions.consent(call.query()));
     }
 
     static List<UnrestoredTargetDto> dto(Map<TargetId, String> unrestored) {

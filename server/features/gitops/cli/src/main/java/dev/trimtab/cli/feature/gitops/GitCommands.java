@@ -110,7 +110,8 @@ public final class GitCommands implements FeatureCommands {
         accept.runs(api -> {
             String id = commit.get().isEmpty() ? unaccepted(api, name.get()) : commit.get();
             var call = Call.of(GitopsApi.ACCEPT_COMMIT, name.get()).query("commit", id);
-            JsonNode json = consent.sendAsking(api, call.request(), accept.terminal(), yes.get()).body();
+            JsonNode json = consent.sendAsking(api, call.request(), accept.terminal(), yes.get())
+                    .body();
             var after = RepositoryDto.of(json);
             output.print(json, () -> GitText.repository(after));
             return after.state().lastError() == null ? ExitCode.OK : ExitCode.REFUSED;

@@ -23,8 +23,7 @@ final class MoveCommand {
         var within = move.seconds("--start-within TIME", StartOption.WITHIN);
         var dryRun = move.flag("--dry-run", "prints what the rollout would change now. Nothing is moved");
         var yes = move.flag(
-                "-y, --yes",
-                "accepts a difference that has changed. Destructive effects still need --allow-effects");
+                "-y, --yes", "accepts a difference that has changed. Destructive effects still need --allow-effects");
         var consent = move.options(new ConsentOption());
         OutputOptions output = move.output();
         move.runs(api -> {

@@ -217,9 +217,7 @@ public final class RolloutCommands implements FeatureCommands, RolloutOption.Sta
         var id = idOf(undo);
         var comment = undo.option("--comment TEXT", "the reason for the undo, kept in the history");
         var dryRun = undo.flag("--dry-run", "prints the waves and the difference. Nothing is changed");
-        var yes = undo.flag(
-                "-y, --yes",
-                ConsentOption.YES);
+        var yes = undo.flag("-y, --yes", ConsentOption.YES);
         var consent = undo.options(new ConsentOption());
         var detach = undo.flag("--detach", "returns at once. The undo runs in the server either way");
         OutputOptions output = undo.output();
