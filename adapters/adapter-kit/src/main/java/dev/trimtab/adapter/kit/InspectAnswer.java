@@ -7,12 +7,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.codec.SetExtension;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.json.SyntaxErrors;
+import dev.trimtab.model.Path;
 import dev.trimtab.proto.gnmi.GetResponse;
 import dev.trimtab.proto.v1.InspectRequest;
 import dev.trimtab.proto.v1.InspectResponse;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Answers the server's questions to an {@link Inspector} or an {@link Observer}. */
 final class InspectAnswer {
@@ -55,9 +58,15 @@ final class InspectAnswer {
             case PURPOSE_CORRECTIONS -> add(offered(backend.observer()).takeCorrections(target.id()), answer);
             case PURPOSE_PREPARE_CORRECTION -> backend.prepareCorrection(target.id());
             case PURPOSE_TRUST -> backend.trust(target.id(), request.getSystem());
-            case PURPOSE_SUSPEND ->
-                backend.suspend(target.id(), target.withDefaults(request.getConfiguration()))
+            case PURPOSE_SUSPEND -> {
+                Configuration withheld = target.withDefaults(request.getConfiguration());
+                Set<Path> nodes =
+                        request.getNodesList().stream().map(Path::parse).collect(Collectors.toSet());
+                (nodes.isEmpty()
+                                ? backend.suspend(target.id(), withheld)
+                                : backend.suspend(target.id(), withheld, nodes))
                         .forEach(node -> answer.addDifferencesBuilder().setPath(node.toString()));
+            }
             case PURPOSE_DISCOVER -> {
                 Inspector.Discovery found =
                         offered(backend.inspector()).discover(target.id(), parse(request.getConfiguration()));

@@ -25,6 +25,7 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -247,6 +248,32 @@ final class TargetClient implements SystemClient {
                         ? object.with(object.body().deepCopy().put("suspended", true))
                         : object)
                 .toList();
+    }
+
+    /** The key K shows that a document is the card's. */
+    @Override
+    public Set<Path> suspendAsFound(URI system, List<WantedObject> wanted, ConfigNode configuration, Set<Path> nodes)
+            throws BackendException {
+        Set<Path> suspended = new HashSet<>();
+        for (WantedObject card : wanted.stream()
+                .filter(object -> nodes.contains(object.origin()))
+                .toList()) {
+            Database database = connect(system);
+            List<String> imsi = List.of(card.key().name());
+            SubscriberDocument found =
+                    Objects.requireNonNull(database.read(imsi).get(imsi.getFirst()));
+            if (found.isActive()) {
+                Adoption.requireSameCard(found, Subscriber.of(card.body()));
+                var _ = detachments(system).prepare(List.of(found));
+                shared.context().fence().check();
+                database.write(List.of(DocumentWrites.suspend(found)));
+                detachments(system).send(imsi);
+            }
+            if (found.exists()) {
+                suspended.add(card.origin());
+            }
+        }
+        return suspended;
     }
 
     @Override

@@ -224,6 +224,7 @@ final class AdapterDriver implements Driver, AutoCloseable {
         boolean hasEffects = gate.blocks(next, gate.marks(goal));
         if (hasEffects) {
             var _ = sequence.mergeWithNext(next);
+            var _ = sendSuspensions(whole);
         }
         return new Event.Chosen(whole, goal, null, List.of(), null, hasEffects, false);
     }
@@ -235,7 +236,11 @@ final class AdapterDriver implements Driver, AutoCloseable {
     @Override
     public Attempt plan(Command.MakePlan command) throws BackendRefusedException, BackendUnavailableException {
         Goal goal = command.goal();
-        DeliveryPlan plan = plan(goal, consent.require(goal));
+        List<String> takesOver = consent.require(goal, () -> sendSuspensions(goal));
+        if (goal.known().hasRefused()) {
+            var _ = sendSuspensions(goal);
+        }
+        DeliveryPlan plan = plan(goal, takesOver);
         BackendChange.Marks marks = plan.change().marks();
         boolean lacksPolicy =
                 backend.systems().isPresent() && goal.known().applied() == null && goal.isRepeated(context);
@@ -246,6 +251,18 @@ final class AdapterDriver implements Driver, AutoCloseable {
                 !plan.change().isEmpty() || lacksPolicy || goal.known().hasRefused() || gate.isDeferring(),
                 marks != null && marks.undoesImport() && !context.policy().correctsDrift(),
                 null);
+    }
+
+    /** Returns whether a waiting suspension has arrived. */
+    private boolean sendSuspensions(Goal goal) {
+        try {
+            List<LoggedChange> arrived = new Suspensions(context, backend).send(goal.to());
+            results.arrived(arrived);
+            return !arrived.isEmpty();
+        } catch (BackendUnavailableException _) {
+            // The next round tries again. A failed suspension must not block the change that repairs its system.
+            return false;
+        }
     }
 
     private DeliveryPlan plan(Goal goal, List<String> takesOver) throws BackendRefusedException, BackendUnavailableException {

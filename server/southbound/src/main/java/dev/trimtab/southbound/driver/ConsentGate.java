@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.driver;
 
+import java.util.function.BooleanSupplier;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.DestructiveEffect.Kind;
 import dev.trimtab.core.command.Consent;
@@ -45,7 +46,7 @@ final class ConsentGate {
     }
 
     /** Returns the objects that a goal may take over. It refuses a goal with an effect that nobody has allowed, and sends only its suspensions. */
-    List<String> require(Goal goal) throws BackendRefusedException, BackendUnavailableException {
+    List<String> require(Goal goal, BooleanSupplier sendsSuspensions) throws BackendRefusedException, BackendUnavailableException {
         if (!backend.features().hasEffects()) {
             return List.of();
         }
@@ -56,9 +57,12 @@ final class ConsentGate {
         if (verdict.lacking().isEmpty()) {
             return verdict.takesOver();
         }
+        hasSuspended |= sendsSuspensions.getAsBoolean();
+        // A change may suspend a card beside other edits.
         Systems systems = backend.systems().orElse(null);
         if (systems != null && context.lease().isOurs()) {
-            hasSuspended |= systems.suspend(JsonWriter.text(next.model().root(), next.root()));
+            hasSuspended |= !systems.suspend(JsonWriter.text(next.model().root(), next.root()), List.of())
+                    .isEmpty();
         }
         throw refusal(verdict.lacking(), hasSuspended ? "; the suspensions are applied all the same" : "");
     }

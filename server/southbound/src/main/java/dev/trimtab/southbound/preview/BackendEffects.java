@@ -18,6 +18,7 @@ import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.backend.Remark;
 import dev.trimtab.southbound.control.BackendController;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.driver.BackendPreview;
@@ -295,7 +296,13 @@ public final class BackendEffects implements EffectSource {
                     ? forecast(controller, before, after, isUndo)
                     : Backend.Forecast.NONE;
             forecast.warnings().forEach(text -> warnings.add(target + ": " + text));
-            forecast.remarks()
+            if (forecast.remarks().stream().anyMatch(Remark::awaitsAttach)) {
+                warnings.add(
+                        target
+                                + ": Attached devices get this change when they attach again. Until then, their sessions last as they are.");
+            }
+            forecast.remarks().stream()
+                    .filter(one -> !one.awaitsAttach())
                     .forEach(one -> ineffective.add(new Notices.Ineffective(
                             target, one.path(), one.status().word(), one.reason(), one.enforced())));
         }

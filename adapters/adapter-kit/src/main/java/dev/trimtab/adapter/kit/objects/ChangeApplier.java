@@ -191,6 +191,27 @@ final class ChangeApplier {
         return suspended;
     }
 
+    /** An adapter in its own process has a current ledger. Any other has none after a restore, until it has accepted a configuration. */
+    List<Path> suspend(TargetId target, Configuration restored, Set<Path> nodes) throws BackendException {
+        if (hasAccepted(target)) {
+            return suspend(target, restored);
+        }
+        ConfigNode root = ConfigNode.root(restored.json());
+        SystemClient own = client.forTarget(target);
+        own.configure(root);
+        List<Path> suspended = new ArrayList<>();
+        for (var system : translators.of(target).preview(restored.json()).entrySet()) {
+            List<WantedObject> wanted = system.getValue().objects();
+            if (wanted.stream()
+                    .anyMatch(object ->
+                            nodes.stream().anyMatch(node -> node.parent().contains(object.origin())))) {
+                recognizer.require(target, system.getKey());
+                suspended.addAll(own.suspendAsFound(system.getKey(), wanted, root, nodes));
+            }
+        }
+        return suspended;
+    }
+
     private void noteCorrection(TargetId target, Map<URI, SystemContent> wanted) {
         if (correcting.remove(target)
                 && wanted.values().stream().allMatch(part -> part.violations().isEmpty())) {

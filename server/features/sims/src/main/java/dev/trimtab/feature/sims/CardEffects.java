@@ -18,6 +18,7 @@ import dev.trimtab.model.TargetId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Names the changes of SIM cards that need consent, and ends the report of a lost card that gets its service back. Source: ADR 178. */
 record CardEffects(LostReports lost) implements AdmissionCheck {
@@ -58,6 +59,11 @@ record CardEffects(LostReports lost) implements AdmissionCheck {
     @Override
     public boolean knowsEffectsIn(ModelId model) {
         return model.name().equals(SiteCards.MODEL);
+    }
+
+    @Override
+    public Optional<String> impact(SnapshotChange trees, Predicate<Path> mayRead) {
+        return ServiceLoss.of(trees, mayRead);
     }
 
     /** An import from a backend only records the keys that the core uses already. */
@@ -108,7 +114,7 @@ record CardEffects(LostReports lost) implements AdmissionCheck {
     }
 
     @Override
-    public boolean onlySuspends(SnapshotChange trees, TargetChange change) {
+    public boolean onlySuspends(TargetChange change) {
         return !change.edits().isEmpty() && change.edits().stream().allMatch(CardSuspensions::keepsKeys);
     }
 }
