@@ -103,12 +103,7 @@ public final class ChangeService {
                 return new Answer(change, earlier.get());
             }
         }
-        return commit(change, resolver.resolve(change, edits));
-    }
-
-    private Answer commit(Change change, Resolved resolved) {
-        Answer answer = commits.of(change, resolved);
-        return answer.withWarnings(resolver.idleDeletes(change.principal(), resolved, answer.result()));
+        return commits.of(change, resolver.resolve(change, edits));
     }
 
     /** Tries the command, plans the change, commits its imports, and hands it over. */
@@ -119,7 +114,7 @@ public final class ChangeService {
             return handedOver(change, List.of(), Deferral.NONE.startedAs(earlier.get()));
         }
         Resolved resolved = resolver.resolve(change, edits);
-        Answer tried = commit(change, resolved.asDryRun());
+        Answer tried = commits.of(change, resolved.asDryRun());
         if (changesNothing(tried.result())) {
             if (how.start() != null) { // its author would expect it to be made at that time
                 throw new Failure.FailedPrecondition(
@@ -130,7 +125,7 @@ public final class ChangeService {
                 return tried;
             }
             if (!(how instanceof How.InWaves)) {
-                return commit(change, resolved);
+                return commits.of(change, resolved);
             }
         }
         DeferredChanges.Job job = feature.prepare(change, how, resolved.tried(tried.result()));

@@ -44,6 +44,7 @@ public final class Drafts {
         Expanded given = Expanded.asWritten(wanted.written());
         PriorImports.Plan plan = importFirst.imports().of(principal, given.edits(List.of()));
         Expanded rest = given.after(plan);
+        importFirst.requireNoIdleDelete(principal, rest.all(), rest.from(Written::imports));
         if (!plan.imports().isEmpty()) {
             List<Operation> unasked = rest.all().stream()
                     .filter(rest.from(Written::imports).negate().and(SmallEdits::isRelative))

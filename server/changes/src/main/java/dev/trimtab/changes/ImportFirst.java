@@ -2,6 +2,7 @@ package dev.trimtab.changes;
 
 import static java.util.Objects.requireNonNull;
 
+import java.util.function.Predicate;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import dev.trimtab.core.authz.Action;
@@ -235,6 +236,13 @@ public record ImportFirst(PriorImports imports, TransactionService transactions,
                                 .flatMap(one -> one.places().stream()
                                         .map(place -> new Failure.FailedPrecondition.Place(one.target(), place)))
                                 .toList()));
+    }
+
+    /** Refuses the deletes of what only a device has, since the device would keep that. Source: ADR 240. */
+    void requireNoIdleDelete(Principal principal, List<Operation> all, Predicate<Operation> imported) {
+        offer(principal, imports.idleDeletes(principal, all, imported.negate())).ifPresent(offer -> {
+            throw new RefusedEditsException(new Failure.FailedPrecondition(offer.sentence()), List.of(), offer);
+        });
     }
 
     /** Such as {@code /a[b=c] of leaf-1 (and 11 more) is imported}. */

@@ -31,8 +31,10 @@ import org.jspecify.annotations.Nullable;
 record Resolver(Kernel kernel, ChangeSets sets, WayBack wayBack, ImportFirst importFirst) {
     Resolved resolve(Change change, What.Edits edits) {
         return switch (edits) {
-            case What.Operations(var operations, var expected, var lineages, var imports) ->
-                plain(change, change.command(operations, expected).withLineages(lineages), imports);
+            case What.Operations(var operations, var expected, var lineages, var imports) -> {
+                requireNoIdleDelete(change, operations, imports == null ? _ -> false : imports);
+                yield plain(change, change.command(operations, expected).withLineages(lineages), imports);
+            }
             case What.OfServer(Command command, var imports) -> plain(change, command, imports);
             case What.Transaction transaction -> transaction(change, transaction);
             case What.Back back -> back(change, back);
@@ -49,6 +51,12 @@ record Resolver(Kernel kernel, ChangeSets sets, WayBack wayBack, ImportFirst imp
         PriorImports.Plan plan =
                 imports == null ? PriorImports.Plan.NONE : plan(change, new SmallEdits(command.operations(), imports));
         return new Resolved(command, command.operations(), null, plan.imports(), plan.warnings(), null);
+    }
+
+    private void requireNoIdleDelete(Change change, List<Operation> operations, Predicate<Operation> imports) {
+        if (operations.stream().anyMatch(Operation.Delete.class::isInstance) && earlier(change).isEmpty()) {
+            importFirst.requireNoIdleDelete(change.principal(), operations, imports);
+        }
     }
 
     /** A repeated request has made its imports, so no device is read for it. */
@@ -75,6 +83,7 @@ record Resolver(Kernel kernel, ChangeSets sets, WayBack wayBack, ImportFirst imp
         Command command = change.command(drafts, wanted.expected()).followedBy(rest.all());
         var resolved = new Resolved(command, edits.operations(), rest, plan.imports(), rest.warnings(), null);
         if (wanted.isWhole()) {
+            requireNoIdleDelete(change, rest.all(), rest.from(Written::imports));
             return resolved;
         }
         try {
@@ -126,19 +135,6 @@ record Resolver(Kernel kernel, ChangeSets sets, WayBack wayBack, ImportFirst imp
                         refused.mistakes(),
                         resolved.command().operations().size() - written.all().size()),
                 importFirst.offer(resolved.command().principal(), invalid).orElse(null));
-    }
-
-    /** Warns of the deletes of what only a device has. They are no error, and delete nothing. */
-    List<String> idleDeletes(Principal principal, Resolved resolved, CommitResult result) {
-        if (resolved.written() == null) {
-            return List.of();
-        }
-        List<Operation> idle = unimported(resolved)
-                .filter(one ->
-                        one instanceof Operation.Delete && !result.targets().containsKey(one.target()))
-                .toList();
-        return importFirst.offer(principal, idle).map(ImportOffer::sentence).stream()
-                .toList();
     }
 
     /** The written operations that could import, and do not. */

@@ -1,5 +1,6 @@
 package dev.trimtab.southbound;
 
+import dev.trimtab.southbound.records.PastCorrections;
 import dev.trimtab.claims.ClaimIndex;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.Source;
@@ -222,7 +223,7 @@ public final class Southbound implements Backends, AutoCloseable {
                 new ChangeLog(store, transactions.earlierTargets()),
                 new Overwritten(store),
                 archive,
-                new Corrections(audit, BACKENDS),
+                new Corrections(audit, BACKENDS, new PastCorrections(store), clock),
                 results,
                 outcomes,
                 releases,

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.util.function.Predicate;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
@@ -102,6 +103,13 @@ final class ConfiguredRouter implements AutoCloseable {
                   leaf name { type string; }
                   leaf source { type string; }
                   container action { container drop { presence "drops"; } }
+                }
+                list filter {
+                  key id;
+                  leaf id { type uint8; }
+                  leaf source { type string; }
+                  leaf remark { type string; }
+                  leaf verdict { type string; mandatory true; }
                 }
                 list line { key name; ordered-by user; leaf name { type string; } leaf source { type string; } }
               }
@@ -221,6 +229,13 @@ final class ConfiguredRouter implements AutoCloseable {
     void switchReadBackOff() {
         setting("read-back", "false");
         await().atMost(LONG).until(() -> !device().settings().drift().readsBack());
+    }
+
+    /** Returns when a connection with some settings is made, and has been compared. */
+    void settle(Predicate<ConnectionSettings> isWanted) {
+        await().atMost(LONG).until(() -> isWanted.test(device().settings()));
+        assertThat(drift()).isEmpty();
+        awaitState("in-sync");
     }
 
     static Operation update(String path, String value) {

@@ -3,6 +3,7 @@ package dev.trimtab.southbound;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.trimtab.southbound.records.PastCorrections;
 import dev.trimtab.claims.Claims;
 import dev.trimtab.connections.proxy.Neighbours;
 import dev.trimtab.core.log.BackendId;
@@ -157,7 +158,7 @@ class RemovedTargetTest {
             var commands = new RoundCommands(
                     runner,
                     drivers,
-                    new Corrections(_ -> {}, TestServer.ADMIN),
+                    new Corrections(_ -> {}, TestServer.ADMIN, new PastCorrections(server.store()), Clock.systemUTC()),
                     new RoundCommands.Progress(new Pacer(1, Duration.ofSeconds(1)).turn(), () -> {}));
 
             var rounds = CompletableFuture.runAsync(() -> commands.run(lanes.rounds()), Thread::startVirtualThread);

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.trimtab.southbound.plan.shared.Removal;
 import com.google.common.base.Splitter;
 import dev.trimtab.claims.Claim;
 import dev.trimtab.claims.ClaimState;
@@ -320,7 +321,8 @@ class ServiceOrderTest {
                 new PriorValues(server.store(), BackendId.of(BOX)),
                 new DeviceMemory(server.store(), BackendId.of(BOX)),
                 List.of(),
-                new PlanOptions(false));
+                new PlanOptions(false),
+_ -> Removal.OF_OUR_VALUES);
     }
 
     /** A colleague gives the device this order. The entries with capital letters are theirs. */

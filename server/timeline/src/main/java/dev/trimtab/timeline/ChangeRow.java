@@ -1,5 +1,6 @@
 package dev.trimtab.timeline;
 
+import java.util.stream.Collectors;
 import dev.trimtab.contract.Dtos;
 import dev.trimtab.contract.transactions.HistoryRowDto;
 import dev.trimtab.contract.transactions.TransactionTargetDto;
@@ -25,6 +26,7 @@ final class ChangeRow {
     private static final Set<String> UNANSWERED = Set.of("unreachable", "pending");
     private static final Set<String> UNPROVEN = Set.of("refused", "differs", "not-verified");
     private static final int LISTED_MAX = 1000;
+    private static final int UNWATCHED_MAX = 3;
 
     private final Sources sources;
     private final String who;
@@ -176,15 +178,18 @@ final class ChangeRow {
             return row.withResult("stopped").withReason(problem(stand).orElse(null));
         }
         TransactionTargetDto target = Objects.requireNonNull(worst);
-        boolean isVerified = target.statusOr("").equals("applied")
-                && staged.isPresent()
-                && all.stream()
-                        .anyMatch(one -> sources.stagedChanges().orElseThrow().hasPassed(one.index()));
+        List<List<String>> passed = all.stream()
+                .filter(_ -> staged.isPresent() && target.statusOr("").equals("applied"))
+                .flatMap(one -> sources.stagedChanges().orElseThrow().passedWithout(sources.reader(), one.index()).stream())
+                .toList();
+        String unwatched = passed.stream().flatMap(List::stream).distinct().limit(UNWATCHED_MAX).collect(Collectors.joining(", and "));
         String reason = target.reason() == null || targets.size() == 1
                 ? target.reason()
                 : target.target() + ": " + target.reason();
-        return row.withResult(isVerified ? "verified" : target.statusOr("committed"))
-                .withReason(reason);
+        if (!unwatched.isEmpty()) {
+            return row.withResult("applied").withReason("verified only in part: " + unwatched + (reason == null ? "" : "; " + reason));
+        }
+        return row.withResult(passed.isEmpty() ? target.statusOr("committed") : "verified").withReason(reason);
     }
 
     /** The problem of a staged change that has stopped for that reason names those targets already. */

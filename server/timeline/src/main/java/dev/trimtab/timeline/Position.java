@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
  *
  * @param change the transaction to begin below
  * @param version the archive's entry to begin below
- * @param alarm the position of the alarm to begin below; empty for the newest
+ * @param alarm the position of the alarm or correction to begin below; empty for the newest
  * @param shown the rows of earlier pages that have transactions below {@code change}: the oldest of those, by the row's key
  */
 record Position(long change, long version, String alarm, Map<String, Long> shown) {

@@ -1,5 +1,6 @@
 package dev.trimtab.timeline;
 
+import java.util.List;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.workflow.runtime.WorkflowRun;
 import java.time.Instant;
@@ -40,8 +41,8 @@ public interface StagedChanges {
     /** Returns the first loss that the verification of a transaction has found and the reader may see, such as "eth1 of r1 went down". */
     Optional<String> loss(Principal reader, long transaction);
 
-    /** Whether the verification of a transaction has passed. */
-    boolean hasPassed(long transaction);
+    /** Returns what the verification of a transaction has not watched, in sentences for a reader. Returns empty unless it has passed. */
+    Optional<List<String>> passedWithout(Principal reader, long transaction);
 
     /** Returns a comment or a problem without the ids of staged changes. */
     String withoutIds(String text);

@@ -31,7 +31,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Merges transactions, archived edits and alarms into one page of rows, the newest first. For one page, and one thread. See ADR 204. */
+/** Merges transactions, corrections, archived edits and alarms into one page of rows, the newest first. For one page, and one thread. See ADR 204. */
 public final class Timeline {
     static final String CHANGE = "change";
     static final String EDIT = "edit";
@@ -59,6 +59,9 @@ public final class Timeline {
 
     /** The next entry of a source. Taking it moves the position of that source, and may add a row. */
     private record Entry(Instant time, Runnable take) {}
+
+    /** A row with a position as {@link PastAlarms} has it. */
+    record PlacedRow(String position, HistoryRowDto dto) {}
 
     /** What a page is made from. A server without their features has no staged changes and no alarms. */
     public record Sources(
@@ -94,7 +97,7 @@ public final class Timeline {
         PeekingIterator<ChangeReader.Step> steps = Iterators.peekingIterator(
                 kinds.equals(List.of(ALARM)) ? Collections.<ChangeReader.Step>emptyIterator() : log.below(change));
         List<PeekingIterator<Entry>> others =
-                List.of(Iterators.peekingIterator(edits()), Iterators.peekingIterator(alarms()));
+                List.of(Iterators.peekingIterator(edits()), Iterators.peekingIterator(alarmsAndCorrections()));
         while (rows.size() < limit && examined < EXAMINED_MAX) {
             Optional<PeekingIterator<Entry>> other = others.stream()
                     .filter(Iterator::hasNext)
@@ -220,17 +223,24 @@ public final class Timeline {
         }
     }
 
-    private Iterator<Entry> alarms() {
-        return services.pastAlarms()
-                .filter(_ -> kinds.contains(ALARM)
-                        && filter.principal().isEmpty()
-                        && filter.comment().isEmpty())
+    /** Alarms and corrections share one position, since both are sorted by their times. */
+    private Iterator<Entry> alarmsAndCorrections() {
+        boolean isOfAnybody = filter.principal().isEmpty() && filter.comment().isEmpty();
+        Stream<PlacedRow> alarms = services.pastAlarms()
+                .filter(_ -> kinds.contains(ALARM) && isOfAnybody)
                 .map(past -> past.before(reader, filter, alarm))
                 .orElseGet(Stream::empty)
-                .map(one -> new Entry(one.time(), () -> {
+                .map(one -> new PlacedRow(one.position(), Wording.alarm(one)));
+        Stream<PlacedRow> corrections = kinds.contains(CHANGE) && isOfAnybody
+                ? new CorrectionRows(services.kernel(), reader, filter).before(alarm)
+                : Stream.empty();
+        return Iterators.transform(
+                Iterators.mergeSorted(
+                        List.of(alarms.iterator(), corrections.iterator()),
+                        Comparator.comparing(PlacedRow::position).reversed()),
+                one -> new Entry(one.dto().time(), () -> {
                     alarm = one.position();
-                    rows.add(() -> Wording.alarm(one));
-                }))
-                .iterator();
+                    rows.add(one::dto);
+                }));
     }
 }

@@ -2,6 +2,7 @@ package dev.trimtab.bench;
 
 import static dev.trimtab.engine.json.Jackson.JSON;
 
+import java.util.regex.Pattern;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.fixtures.server.ServerProcess;
@@ -36,6 +37,7 @@ final class VendorBench extends gNMIGrpc.gNMIImplBase {
 
     private final List<Path> yang;
     private final String configuration;
+    private final String features;
 
     private VendorBench() throws IOException {
         try (Stream<Path> all = Files.walk(RECORDED.resolve("yang"))) {
@@ -46,6 +48,13 @@ final class VendorBench extends gNMIGrpc.gNMIImplBase {
                 .get(0);
         running.findParents("_annotate").forEach(node -> ((ObjectNode) node).remove("_annotate"));
         configuration = running.toString();
+        Path definitions = yang.stream().filter(file -> file.endsWith("srl_nokia-features.yang")).findFirst().orElseThrow();
+        features = JSON.writeValueAsString(Pattern.compile("(?m)^ *feature ([\\w.-]+)")
+                .matcher(Files.readString(definitions))
+                .results()
+                .map(one -> one.group(1))
+                .filter(name -> !name.matches("fpcx|platform-imgmt|platform-vsrl|system-fips-mode"))
+                .toList());
     }
 
     /** None where the corpus is not there. */
@@ -162,13 +171,15 @@ final class VendorBench extends gNMIGrpc.gNMIImplBase {
         answer.onCompleted();
     }
 
-    /** It has no state. */
+    /** Its only state is its features. */
     @Override
     public void get(GetRequest request, StreamObserver<GetResponse> answer) {
         var all = GetResponse.newBuilder();
         if (request.getType() == GetRequest.DataType.CONFIG) {
             all.addNotificationBuilder()
                     .addAllUpdate(Client.update("", "/", configuration).getUpdateList());
+        } else if (request.getPathList().stream().anyMatch(path -> path.getElemList().stream().anyMatch(one -> one.getName().equals("features")))) {
+            all.addNotificationBuilder().addAllUpdate(Client.update("", "/system/features", features).getUpdateList());
         }
         answer.onNext(all.build());
         answer.onCompleted();

@@ -82,6 +82,19 @@ class DriftEventsTest {
     }
 
     @Test
+    void unsavedEditThatOnlyTheArchiveHasSeenIsNotSaved() throws IOException {
+        manage(REPORT);
+        target.awaitWords("/api/v1/targets/" + target.name() + "/device?read=true", "checked");
+        device.configure("<clock><zone>experiment</zone></clock>");
+        target.awaitWords("/api/v1/targets/" + target.name() + "/device?read=true", "experiment");
+
+        JsonNode change = clients.rest("PUT", target.url("/configuration"), "{\"host-name\":\"b\"}", "wait=60").body();
+
+        assertThat(change.toString()).contains("applied", "somebody else has edited");
+        assertThat(device.read("startup", "//host-name | //zone")).containsExactly("a");
+    }
+
+    @Test
     void authorStandsInTheDriftTheAlarmAndTheAdoption() throws IOException {
         manage(REPORT, Habit.NOTIFICATIONS, Habit.INTERLEAVE);
         awaitState("\"drift-detection\":\"events\"");

@@ -97,7 +97,7 @@ class FirstExercisesTest {
         return file.getFileName().toString().replaceFirst("(@.*)?\\.yang$", "");
     }
 
-    /** It has the native modules, and all features but the rare ones. */
+    /** It has the native modules, and all features but those that remove usual nodes. */
     private static LoadedModel srLinux() throws IOException {
         Vendor vendor = Vendors.named("sr-linux");
         Vendor.Features features = Objects.requireNonNull(vendor.features());
@@ -114,7 +114,7 @@ class FirstExercisesTest {
                         .matcher(text)
                         .results()
                         .map(one -> one.group(1))
-                        .filter(name -> !features.rare().contains(name))
+                        .filter(name -> !Set.of("fpcx", "platform-imgmt", "platform-vsrl", "system-fips-mode").contains(name))
                         .collect(Collectors.toSet());
             }
         }
@@ -208,6 +208,7 @@ class FirstExercisesTest {
             files("sr-linux")
                     .forEach(file -> announced.addSupportedModelsBuilder().setName("urn:x:" + module(file)));
             device.announce(announced.build());
+            device.listFeatures(JSON.writeValueAsString(model.description().features().get("srl_nokia-features")));
 
             assertThat(imports("leaf", "sr-linux", device, ""))
                     .contains("modules: native", "--openconfig", "watched: ports", "LLDP")

@@ -410,6 +410,17 @@ class FirstImportTest {
     }
 
     @Test
+    void importFailsIfTheDeviceRefusesTheReadOfItsFeatures(@TempDir Path own) throws IOException {
+        writeNokiaModules(own);
+        announceNokiaModules();
+
+        var outcome = logsIn("r1 --yang " + own + " --set target-name=r1");
+
+        assertThat(outcome.exit()).as(outcome.text()).isNotZero();
+        assertThat(outcome.err()).contains("the device does not show its features at /system/features");
+    }
+
+    @Test
     void oneOptionTakesOpenConfigAndTheNextDeviceFollows(@TempDir Path own) throws IOException {
         writeNokiaModules(own);
         announceNokiaModules();

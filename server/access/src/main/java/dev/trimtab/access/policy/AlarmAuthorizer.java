@@ -11,7 +11,7 @@ import dev.trimtab.model.TargetId;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** An authorizer for which each alarm has the rights of its resource. */
+/** An authorizer for which each alarm has the rights of its resource. Whoever may change all of a target may also save and test its device. */
 @FunctionalInterface
 public interface AlarmAuthorizer extends Authorizer {
     @Override
@@ -27,6 +27,9 @@ public interface AlarmAuthorizer extends Authorizer {
 
     @Override
     default Optional<Boolean> delegated(Principal principal, Action action, TargetId target, Path node) {
+        if (action == Action.CALL && DeviceRights.mayCall(this, principal, target, node)) {
+            return Optional.of(true);
+        }
         var rights = new AlarmRights(this, principal);
         return AlarmRights.resourceOf(target, node).map(action == Action.CALL ? rights::mayCall : rights::mayRead);
     }

@@ -233,8 +233,7 @@ public final class ConfirmedCommits {
                         Source.EXPIRY,
                         TIMER,
                         why,
-                        isUndone.or(_ -> isLate),
-                        one -> one.keepingDrift(Source.EXPIRY));
+                        isUndone.or(_ -> isLate));
             } catch (RecordChangedException _) {
                 settle(id, transaction, why, isUndone);
             }
@@ -550,7 +549,7 @@ public final class ConfirmedCommits {
 
     /** Asks for no rights: the commit may have taken them away, which is one reason to undo it. */
     private CommitResult undo(Stored stored, Source source, Principal by, String why) {
-        return undo(stored, source, by, why, _ -> true, UnaryOperator.identity());
+        return undo(stored, source, by, why, _ -> true);
     }
 
     private CommitResult undo(
@@ -558,8 +557,7 @@ public final class ConfirmedCommits {
             Source source,
             Principal by,
             String why,
-            Predicate<TargetId> isUndone,
-            UnaryOperator<Lineage> lineage) {
+            Predicate<TargetId> isUndone) {
         List<RecordChange> removal = stored.removal(store);
         Transaction transaction = stored.commit()
                 .transaction(store)
@@ -580,7 +578,7 @@ public final class ConfirmedCommits {
             String comment = "transaction " + transaction.index() + " " + why;
             Command command = rollback.command(RollbackCommand.automatic(source, by, transaction.index(), comment));
             CommitResult result = transactions.commitUndo(
-                    command.withLineages(Map.copyOf(Maps.transformValues(command.lineages(), lineage::apply)))
+                    command.withLineages(Map.copyOf(Maps.transformValues(command.lineages(), one -> one.keepingDrift(source))))
                             .with(removal),
                     index -> recentIds.add(
                             index, stored.commit().id(), stored.commit().locked()));

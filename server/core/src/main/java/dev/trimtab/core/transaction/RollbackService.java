@@ -1,5 +1,6 @@
 package dev.trimtab.core.transaction;
 
+import dev.trimtab.core.authz.Source;
 import com.google.common.collect.Maps;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.PolicyDecision.Access;
@@ -164,7 +165,7 @@ public final class RollbackService {
                                 .decide(principal, Action.READ, place.target())
                                 .access(place.path())
                         != Access.NONE);
-        return keepsNewer
+        return keepsNewer || command.is(Source.Trait.AUTOMATIC)
                 ? command.withLineages(
                         Map.copyOf(Maps.transformValues(command.lineages(), one -> one.keepingDrift(command.source()))))
                 : command;

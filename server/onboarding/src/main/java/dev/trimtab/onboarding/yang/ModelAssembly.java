@@ -194,24 +194,26 @@ final class ModelAssembly {
         }
         warnings.addAll(Announced.warning("the files have other revisions", differing));
         vendor.complete(model, choice.implemented());
-        Optional.ofNullable(vendor.features()).ifPresent(features -> addFeatures(features, model));
+        if (vendor.features() != null) {
+            addFeatures(vendor.features(), model);
+        }
         return model;
     }
 
     /** With all features on, a model would lack the nodes that depend on the absence of one. */
-    private void addFeatures(Vendor.Features features, ObjectNode model) {
+    private void addFeatures(Vendor.Features features, ObjectNode model) throws IOException {
         for (Copy copy : copiesOf(features.module()).stream().limit(1).toList()) {
             List<String> told = device.features().get(features.module());
             if (told == null) {
-                warnings.add("the device does not show " + features.path() + ", so the model has all features but "
-                        + String.join(", ", features.rare()));
+                throw new IOException("the device does not show its features at " + features.path()
+                        + ", so its model cannot be built. Let the login read that path, or add the model yourself and name it with --model");
             }
             ArrayNode enabled = model.withArrayProperty("features")
                     .addObject()
                     .put("module", features.module())
                     .putArray("enabled");
             copy.links().features().stream()
-                    .filter(name -> told == null ? !features.rare().contains(name) : told.contains(name))
+                    .filter(told::contains)
                     .forEach(enabled::add);
         }
     }

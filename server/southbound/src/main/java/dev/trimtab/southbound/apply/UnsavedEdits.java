@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * What is known of the edits that others have made at a device since its last save: its events, and its drift. Thread-safe; no call blocks.
+ * What is known of the edits that others have made at a device since its last save: its events, its archive, and its drift. Thread-safe; no call blocks.
  * Source: ADR 171.
  */
 public final class UnsavedEdits {
@@ -48,7 +48,7 @@ public final class UnsavedEdits {
         this.lastComparison = lastComparison;
     }
 
-    /** The device has announced an edit of somebody else. */
+    /** The device has announced an edit of somebody else, or the archive has found one. */
     public synchronized void announce() {
         announced++;
     }

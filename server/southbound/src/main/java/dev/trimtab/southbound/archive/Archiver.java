@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.archive;
 
+import dev.trimtab.southbound.records.DeviceMemory;
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hashing;
 import dev.trimtab.connections.Backoff;
@@ -53,6 +54,7 @@ public final class Archiver {
     private final BackendContext context;
     private final Backend backend;
     private final DeviceArchive archive;
+    private final Runnable onEdit;
 
     private final AtomicLong requests = new AtomicLong();
     private final Set<Path> corrected = ConcurrentHashMap.newKeySet();
@@ -93,7 +95,9 @@ public final class Archiver {
             long requests,
             Set<Path> corrected) {}
 
-    public Archiver(BackendContext context, Backend backend, DeviceArchive archive) {
+    /** Creates an archiver that calls {@code onEdit} when a new version has an edit of others that is no drift. */
+    public Archiver(BackendContext context, Backend backend, DeviceArchive archive, Runnable onEdit) {
+        this.onEdit = onEdit;
         this.context = context;
         this.backend = backend;
         this.archive = archive;
@@ -239,7 +243,12 @@ public final class Archiver {
             if (read.found() != null) {
                 new NextVersion(context, archive, read.given(), read.corrected())
                         .of(read.found(), backend.habits(), authors.and(recent))
-                        .ifPresent(content -> archive.add(context.id().target(), content));
+                        .ifPresent(content -> {
+                            if (content.deviceEdits().stream().anyMatch(edit -> isUnmanaged(edit.path(), read.given()))) {
+                                onEdit.run();
+                            }
+                            archive.add(context.id().target(), content);
+                        });
             }
         } catch (RuntimeException e) {
             fail("the version could not be stored", read.given(), e);
@@ -251,6 +260,13 @@ public final class Archiver {
         failures = 0;
         status = new Status(lastRead, "");
         return Optional.empty();
+    }
+
+    /** Whether no comparison shows an edit as drift. What the device adds by itself to a new entry is no edit. */
+    private boolean isUnmanaged(Path node, TargetSnapshot given) {
+        return !context.policy().isExclusive()
+                && Nodes.at(given, node).isEmpty()
+                && !Nodes.isWithin(node, Set.copyOf(context.records().memory().paths(DeviceMemory.Kind.ADDED)));
     }
 
     private Optional<Duration> lookAgain() {

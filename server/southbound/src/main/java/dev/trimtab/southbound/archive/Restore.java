@@ -97,7 +97,8 @@ public record Restore(
                 .filter(node ->
                         Nodes.at(present, node).size() < Nodes.at(after, node).size())
                 .toList();
-        return new Restore(imported, edits, ChangedPaths.outermost(managed), unrestored, accounts(device, after));
+        return new Restore(imported, edits, ChangedPaths.outermost(managed), unrestored,
+ Stream.concat(accounts(device, after).stream(), unreadable(device, found, edits)).toList());
     }
 
     /** Whether an edit, which may be one of another model, can be made and taken back in a model. */
@@ -142,9 +143,7 @@ public record Restore(
         then.skipped().stream()
                 .filter(DeviceVersion.Skipped::isHashed)
                 .forEach(one -> fixed.put(one.path(), one.reason()));
-        found.foreign().stream()
-                .filter(one -> !Set.of("misfit", "leaf-list").contains(one.rule()))
-                .forEach(one -> fixed.put(one.path(), "what the device has there now cannot be read"));
+        skipped(found).forEach(node -> fixed.put(node, "what the device has there now cannot be read"));
         List<Edit> kept = new ArrayList<>();
         TreeParts.differing(device, version, Instance.root(device.model()), at -> {
             boolean wasThere = version.read(at.id()).isPresent();
@@ -166,7 +165,43 @@ public record Restore(
             // An entry that the version lacks goes as a whole, unless something in it was skipped.
             return !stays && (wasThere || unread.stream().anyMatch(at.path()::contains));
         });
-        return Nodes.written(version, kept);
+        return withoutOpenAccounts(Nodes.written(version, kept), device, unrestored);
+    }
+
+    /** Leaves out the accounts that the device lacks and that would come without their password, since anybody might log in to those. */
+    private static TargetSnapshot withoutOpenAccounts(
+            TargetSnapshot goal, TargetSnapshot device, SetMultimap<String, Path> unrestored) {
+        List<Instance> known = DeviceAccounts.of(goal);
+        List<Path> open = unrestored.values().stream()
+                .filter(node -> Nodes.instance(goal.model(), node)
+                        .filter(at -> DeviceAccounts.isPassword(at.schema()) && goal.read(at.id()).isEmpty())
+                        .isPresent())
+                .flatMap(password -> known.stream()
+                        .filter(account -> account.path().contains(password))
+                        .findFirst()
+                        .or(() -> Nodes.entityAround(goal.model(), password).filter(Instance::isEntry))
+                        .stream())
+                .filter(account -> goal.read(account.id()).isPresent() && device.read(account.id()).isEmpty())
+                .map(Instance::path)
+                .distinct()
+                .toList();
+        unrestored.putAll("an account is left out if its password cannot be restored", open);
+        return Nodes.written(goal, open.stream().<Edit>map(account -> new Edit.Delete(account, "")).toList());
+    }
+
+    /** Returns the effects of deleting entries with nodes that cannot be imported. Such an entry goes whole. */
+    private static Stream<DestructiveEffect> unreadable(TargetSnapshot device, DeviceConfiguration found, List<Edit> edits) {
+        return edits.stream()
+                .filter(Edit.Delete.class::isInstance)
+                .map(Edit::path)
+                .filter(entry -> skipped(found).anyMatch(node -> Nodes.isWithin(node, entry)))
+                .map(entry -> effect(device, DestructiveEffect.Kind.OVERWRITE, "deletes nodes that no undo can give back, with the entry ", entry));
+    }
+
+    private static Stream<Path> skipped(DeviceConfiguration found) {
+        return found.foreign().stream()
+                .filter(one -> !Set.of("misfit", "leaf-list").contains(one.rule()))
+                .map(one -> one.path());
     }
 
     /**

@@ -1,5 +1,7 @@
 package dev.trimtab.southbound.backend;
 
+import dev.trimtab.model.Path;
+import java.util.List;
 import java.util.Set;
 
 /** A backend refused a change for a reason that a retry does not fix; the message is the backend's reason. */
@@ -11,6 +13,7 @@ public final class BackendRefusedException extends Exception {
     private boolean isPartial;
     private String status = "";
     private transient Set<Advice> advice = Set.of();
+    private transient List<Path> heldBack = List.of();
 
     public BackendRefusedException(String reason) {
         this(reason, false);
@@ -38,6 +41,17 @@ public final class BackendRefusedException extends Exception {
         var exception = new BackendRefusedException(reason);
         exception.advice = Set.of(ways);
         return exception;
+    }
+
+    /** Notes the places at which the change lacks the consent to overwrite, and returns this exception. */
+    public BackendRefusedException holdingBack(List<Path> places) {
+        heldBack = places;
+        return this;
+    }
+
+    /** Returns the places of {@link #holdingBack}; empty for any other refusal. */
+    public List<Path> heldBack() {
+        return heldBack;
     }
 
     /** Notes the protocol's own code for the refusal, and returns this exception. */

@@ -1,5 +1,8 @@
 package dev.trimtab.southbound.drift;
 
+import dev.trimtab.engine.failure.FailureException;
+import java.time.InstantSource;
+import dev.trimtab.southbound.records.PastCorrections;
 import com.google.common.collect.Lists;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.log.BackendId;
@@ -23,8 +26,8 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Writes to the audit log the drift that a correction overwrites, and the drift that a change leaves or restores. Passwords and secrets are left out. */
-public record Corrections(Audit audit, Principal timer) {
+/** Writes to the audit log the drift that a correction overwrites, and the drift that a change leaves or restores. Passwords and secrets are left out. An automatic correction also gets a row in the history. */
+public record Corrections(Audit audit, Principal timer, PastCorrections history, InstantSource clock) {
     public void record(
             BackendId backend,
             LoadedModel model,
@@ -38,6 +41,13 @@ public record Corrections(Audit audit, Principal timer) {
                         + overwritten(edit, PathResolver.logged(model, edit.path()), hashed))
                 .toList();
         record(lines, all.size(), Objects.requireNonNullElse(requester, timer), outcome);
+        if (requester == null && outcome == AuditEvent.Outcome.DONE && !all.isEmpty()) {
+            try {
+                history.add(backend.target(), clock.instant(), Lists.transform(all, Edit::path));
+            } catch (FailureException _) {
+                // A full store stops no delivery, and the audit log has the correction.
+            }
+        }
     }
 
     /** Writes to the audit log where a device has got something other than its configuration, or was written without a read. */

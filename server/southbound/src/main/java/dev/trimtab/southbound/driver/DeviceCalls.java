@@ -2,6 +2,7 @@ package dev.trimtab.southbound.driver;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.trimtab.southbound.plan.HeldBack;
 import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.schema.LoadedModel;
@@ -288,6 +289,9 @@ public record DeviceCalls(DeliveryState state, ChangeSender sender, long term) {
         Goal goal = command.goal();
         DeliveryPlan plan = planner().plan(goal, changes, state.claimsOn(goal.to()), command.writesOldValues());
         boolean isAtDevice = timer != null && timer.isRunning();
+        if (!isAtDevice) {
+            new HeldBack(state, goal, plan).require();
+        }
         if (timer != null
                 && isAtDevice
                 && (goal.waiting().whole() || !plan.corrected().isEmpty())) {

@@ -72,6 +72,9 @@ public final class DeviceDriver implements Driver {
     /** The session in which the device's identity was last checked. */
     private long greeted;
 
+    /** The places for which the last plan was held back. */
+    private volatile List<Path> heldBack = List.of();
+
     DeviceDriver(Drivers.Parts parts, SetAside setAside, StartupSaver saver) {
         this.parts = parts;
         this.context = parts.context();
@@ -244,7 +247,27 @@ public final class DeviceDriver implements Driver {
     @Override
     public Attempt plan(Command.MakePlan command) throws BackendRefusedException, BackendUnavailableException {
         Goal goal = command.goal();
-        return calls(context.state(goal.now())).plan(command, goal.changes(context), timer(goal));
+        try {
+            Attempt attempt = calls(context.state(goal.now())).plan(command, goal.changes(context), timer(goal));
+            heldBack = List.of();
+            return attempt;
+        } catch (BackendRefusedException e) {
+            heldBack = e.heldBack();
+            throw e;
+        }
+    }
+
+    /** Returns the effects for which the device does not get its changes. Any thread may call it. */
+    List<DestructiveEffect> heldBack(TargetSnapshot present) {
+        return heldBack.stream()
+                .map(place -> new DestructiveEffect(
+                        present.target(),
+                        context.id().name(),
+                        "",
+                        DestructiveEffect.Kind.OVERWRITE,
+                        place,
+                        "destroys what somebody else has set at " + present.masked(place.toString())))
+                .toList();
     }
 
     @Override
@@ -408,7 +431,8 @@ public final class DeviceDriver implements Driver {
     public boolean isolate(Refusal refusal) {
         Goal goal = refusal.goal();
         try {
-            return isFinal(goal) && setAside.refused(goal.to(), goal.steps(), refusal.reason());
+            // The retry of a change that is set aside does not know its consent.
+            return isFinal(goal) && refusal.cause().heldBack().isEmpty() && setAside.refused(goal.to(), goal.steps(), refusal.reason());
         } catch (BackendUnavailableException _) {
             return false; // the refusal stands as a whole until the next try
         }

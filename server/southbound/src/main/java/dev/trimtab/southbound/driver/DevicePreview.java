@@ -327,7 +327,9 @@ public final class DevicePreview {
                                 : "; it gets the configured one")
                         + ": " + before + " becomes " + after;
             case UNKNOWN ->
-                !node.text().isEmpty()
+                Nodes.isEntity(PathResolver.logged(present.model(), path)) && line.after().equals(NOTHING)
+                        ? " has values of others on the device, and is deleted with them"
+                        : !node.text().isEmpty()
                         ? " has another value on the device. An undo restores that, unless the device stores it as a hash"
                         : configured == null
                                 ? " cannot be saved, so an undo will leave it as it is"
@@ -560,7 +562,7 @@ public final class DevicePreview {
                         UNSAID,
                         Content.of(
                                 switch (left.getValue()) {
-                                    case SHARED, NOT_SHOWN -> PreviewLine.Kind.REST;
+                                    case SHARED, OF_OTHERS, NOT_SHOWN -> PreviewLine.Kind.REST;
                                     case UNRESTORED, ATTRIBUTE, KEPT -> PreviewLine.Kind.UNCHANGED;
                                 }),
                         " afterwards: " + left.getValue().words()));

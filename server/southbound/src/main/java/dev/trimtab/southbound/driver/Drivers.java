@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.driver;
 
+import dev.trimtab.southbound.plan.HeldBack;
 import dev.trimtab.connections.proxy.Neighbours;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Lineage;
@@ -75,7 +76,7 @@ public final class Drivers implements AutoCloseable {
         this.context = parts.context();
         this.backend = parts.backend();
         this.releases = releases;
-        this.archiver = new Archiver(context, backend, archive);
+        this.archiver = new Archiver(context, backend, archive, edits::announce);
         this.savedDescription = new SavedDescription(context, backend, parts.term(), edits);
         this.saver = new StartupSaver(context, backend, parts.term(), edits);
         this.device = new DeviceDriver(parts, setAside, saver);
@@ -155,10 +156,10 @@ public final class Drivers implements AutoCloseable {
         }
     }
 
-    /** The effects for which an adapter does not get a configuration, because nobody has allowed them. Empty if it cannot be asked. Blocks. */
+    /** The effects for which a backend does not get a configuration, because nobody has allowed them. Empty if it cannot be asked. Blocks. */
     public List<DestructiveEffect> heldBack(TargetSnapshot present) {
         try {
-            return new ConsentGate(context, backend).lacking(present);
+            return isAdapter() ? new ConsentGate(context, backend).lacking(present) : device.heldBack(present);
         } catch (BackendRefusedException | BackendUnavailableException _) {
             return List.of(); // nothing is accepted then, so delivery goes on holding it back
         }
@@ -166,7 +167,11 @@ public final class Drivers implements AutoCloseable {
 
     /** Lets delivery go on with the effects that {@link #heldBack} has named for this configuration. */
     public void acceptEffects(TargetSnapshot present) {
-        new ConsentGate(context, backend).accept(present);
+        if (isAdapter()) {
+            new ConsentGate(context, backend).accept(present);
+        } else {
+            HeldBack.accept(context.state(), present);
+        }
     }
 
     /** Whether a change is the undo of an adapter's import, which writes nothing. Does not block. */

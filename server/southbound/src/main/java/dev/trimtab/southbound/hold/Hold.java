@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.hold;
 
+import dev.trimtab.southbound.archive.Restore;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.tree.Edit;
@@ -215,20 +216,38 @@ public record Hold(Subject subject, HoldRecord record, Stage stage, Asked asked)
                         .toList();
     }
 
-    /** The configuration without what was committed since the restore that holds the backend. A migration cannot be left out. */
+    /** The configuration without what was committed since the restore that holds the backend. Its model stays the present one. */
     public TargetSnapshot inBackup(ChangeLog log, TargetSnapshot now) {
-        if (!isNewer(now)) {
-            return now;
-        }
-        List<LoggedChange> since = log.before(now.target(), now.transaction() + 1)
-                .takeWhile(one -> one.transaction() >= subject.restoredAt())
-                .takeWhile(one -> one.change().migrated().isEmpty())
-                .toList();
         TargetSnapshot earlier = now;
-        for (LoggedChange change : since) {
-            earlier = change.before(earlier);
+        for (LoggedChange change : sinceRestore(log, now)) {
+            if (change.change().migrated().isEmpty() && fits(change, now)) {
+                earlier = change.before(earlier);
+            }
         }
         return earlier;
+    }
+
+    private List<LoggedChange> sinceRestore(ChangeLog log, TargetSnapshot now) {
+        return isNewer(now)
+                ? log.before(now.target(), now.transaction() + 1)
+                        .takeWhile(one -> one.transaction() >= subject.restoredAt())
+                        .toList()
+                : List.of();
+    }
+
+    private static boolean fits(LoggedChange change, TargetSnapshot now) {
+        return change.change().model().equals(now.model().id())
+                || change.edits().stream().allMatch(edit -> Restore.fits(edit, now.model()));
+    }
+
+    /** Refuses an adoption if a change since the restore cannot be told from the backend's differences, because a migration has moved it. */
+    public void requireAdoptable(ChangeLog log, TargetSnapshot now) {
+        if (!sinceRestore(log, now).stream().allMatch(change -> fits(change, now))) {
+            throw new Failure.FailedPrecondition("target " + subject.target()
+                            + " is held, and an adoption would drop what was committed between the restore and its migration."
+                            + " Undo the migration and adopt then, or correct the backend")
+                    .asException();
+        }
     }
 
     /** Whether a comparison can end the hold. It cannot for an unrestored target, which is empty by accident. */

@@ -32,6 +32,7 @@ public record ChangePlanner(DeliveryState state, long term) {
     public DeliveryPlan shared(Restoration restoration, Claims claims, PlanOptions options, DeviceReads reads)
             throws BackendRefusedException, BackendUnavailableException {
         Route route = restoration.route();
+        var own = new OwnEntries(state, route.to());
         var basis = new Basis(
                 route.sent(state),
                 state.sent().unanswered().stream().map(LateSets.Request::sent).toList(),
@@ -40,7 +41,8 @@ public record ChangePlanner(DeliveryState state, long term) {
                 state.records().prior(),
                 state.memory(),
                 options.isCorrection() ? state.policy().drift().strictPaths() : List.of(),
-                options);
+                options,
+                entry -> own.removal(entry, options.changes()));
         SharedDeviceDiff diff = route.isWhole()
                 ? SharedDeviceDiff.whole(route.from(), route.to(), basis, reads)
                 : SharedDeviceDiff.between(route.from(), route.to(), basis, route.touched(), reads);
@@ -54,7 +56,7 @@ public record ChangePlanner(DeliveryState state, long term) {
         List<Node> ofOthers = diff.ofOthers();
         return new DeliveryPlan(
                 diff.change(term),
-                restoration.keeping(diff.keptDrift()).between(List.of(), ofOthers, List.of(), List.of()),
+                own.saving(restoration, diff.takenFromOthers(), reads).keeping(diff.keptDrift()).between(List.of(), ofOthers, List.of(), List.of()),
                 ChangedPaths.outermost(
                         Stream.concat(diff.places().stream(), ofOthers.stream().map(Node::path))
                                 .toList()),

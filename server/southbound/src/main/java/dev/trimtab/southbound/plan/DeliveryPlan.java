@@ -152,11 +152,10 @@ public record DeliveryPlan(
                 .toList()));
     }
 
-    /** Whether it leaves a part of an undo open, since it could not see what others have in an entry or an ordered list. */
+    /** Whether it leaves a part of an undo open, since it could not see what others have at a node or in an ordered list. */
     public boolean awaitsRead() {
         return isUnread()
-                && (leftBehind.containsValue(LeftBehind.SHARED)
-                        || !assumedAbsent().isEmpty()
+                && (!assumedAbsent().isEmpty()
                         || restoration.restored().stream().anyMatch(node -> node.kind() == Kind.ORDER));
     }
 

@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Finds the drift that a change of a shared device has to leave as it is, although it writes there. */
+/** Finds the drift that a change has to leave as it is, although it writes there. */
 record KeptDrift(DeliveryState state, Route route, Set<Path> restoredOrders, DeviceReads reads) {
     KeptDrift(DeliveryState state, Restoration restoration, DeviceReads reads) {
         this(state, restoration.route(), restoration.orders().keySet(), reads);
@@ -37,7 +37,7 @@ record KeptDrift(DeliveryState state, Route route, Set<Path> restoredOrders, Dev
         List<Node> kept = new ArrayList<>();
         for (LoggedChange change : changes) {
             kept.removeIf(node -> change.edits().stream().anyMatch(edit -> Nodes.overlap(edit.path(), node.path())));
-            if (change.lineage().is(Lineage.Mark.KEEPS_DRIFT) && !state.policy().isExclusive()) {
+            if (change.lineage().is(Lineage.Mark.KEEPS_DRIFT) && !(state.policy().isExclusive() && state.policy().correctsDrift())) {
                 kept.addAll(atUndo(change));
             }
         }
@@ -57,7 +57,7 @@ record KeptDrift(DeliveryState state, Route route, Set<Path> restoredOrders, Dev
                         .isPresent();
     }
 
-    /** What somebody has set or deleted at the device since the change that an undo takes back. */
+    /** What somebody has set or deleted at the device since the change that an undo takes back. An entry that goes keeps nothing. */
     private List<Node> atUndo(LoggedChange undo) {
         TargetSnapshot to = route.to();
         ChangedNodes changed = ChangedNodes.of(
@@ -82,7 +82,8 @@ record KeptDrift(DeliveryState state, Route route, Set<Path> restoredOrders, Dev
                 .filter(node -> (node.kind() == Kind.VALUE || node.kind() == Kind.ABSENT)
                         && (wasShown
                                 || changed.before().read(at(node.path()).id()).isEmpty())
-                        && !ChangedNodes.agree(shown, to, at(node.path())))
+                        && !ChangedNodes.agree(shown, to, at(node.path()))
+                        && Nodes.entityAround(to.model(), node.path()).stream().allMatch(entry -> to.read(entry.id()).isPresent()))
                 .toList();
     }
 

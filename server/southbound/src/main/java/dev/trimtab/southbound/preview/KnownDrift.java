@@ -1,5 +1,10 @@
 package dev.trimtab.southbound.preview;
 
+import dev.trimtab.southbound.plan.OwnEntries;
+import java.util.function.Predicate;
+import java.util.HashMap;
+import java.util.Map;
+import dev.trimtab.model.Path;
 import com.google.common.base.Ascii;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Lineage;
@@ -21,15 +26,19 @@ import java.util.stream.Stream;
 record KnownDrift(BackendController backend, Drift drift) {
     private static final int VALUE_MAX = 80;
 
-    /** Empty where no change can overwrite anybody: the policy would overwrite the drift anyway, or the backend gets no changes. */
+    /** Empty where no change can overwrite anybody: nothing of others is known, or the backend gets no changes. */
     static Optional<KnownDrift> of(BackendController backend) {
         return backend.findings()
                 .flatMap(found -> found.last().drift())
-                .filter(drift -> drift.count() > 0)
-                .filter(_ -> !ManagementPolicy.of(backend.connection()).correctsDrift()
-                        && !backend.connection().isObserved()
+                .filter(drift -> (drift.count() > 0 && !corrects(backend)) || !drift.additions().isEmpty())
+                .filter(_ -> !backend.connection().isObserved()
                         && !backend.hold().isOn())
                 .map(drift -> new KnownDrift(backend, drift));
+    }
+
+    /** Whether the policy would overwrite the drift anyway. */
+    private static boolean corrects(BackendController backend) {
+        return ManagementPolicy.of(backend.connection()).correctsDrift();
     }
 
     List<DestructiveEffect> overwrittenBy(TargetSnapshot before, TargetSnapshot after, Lineage lineage) {
@@ -37,6 +46,27 @@ record KnownDrift(BackendController backend, Drift drift) {
                 || lineage.isImportAt(backend.id().name())) {
             return List.of();
         }
+        return Stream.concat(corrects(backend) ? Stream.empty() : ofDrift(before, after, lineage), ofAdditions(before, after))
+                .toList();
+    }
+
+    /** Returns an effect for each value that others have added to an entry of ours which the change deletes. */
+    private Stream<DestructiveEffect> ofAdditions(TargetSnapshot before, TargetSnapshot after) {
+        Map<Path, Boolean> isOwn = new HashMap<>();
+        Predicate<Path> goesWhole = entry -> isOwn.computeIfAbsent(entry, _ -> backend.drivers().stream()
+                .anyMatch(drivers -> new OwnEntries(drivers.parts().context().state(), before).contains(entry, Long.MAX_VALUE)));
+        return drift.additions().stream()
+                .map(Edit::path)
+                .filter(added -> before.model().equals(after.model())
+                        && Nodes.isKnown(before.model(), added)
+                        && Nodes.entityAround(before.model(), added)
+                                .filter(entry -> before.read(entry.id()).isPresent() && after.read(entry.id()).isEmpty())
+                                .filter(entry -> goesWhole.test(entry.path()))
+                                .isPresent())
+                .map(added -> effect(before, added, "deletes " + before.masked(added.toString()) + ", which somebody has added at the backend"));
+    }
+
+    private Stream<DestructiveEffect> ofDrift(TargetSnapshot before, TargetSnapshot after, Lineage lineage) {
         return Stream.concat(
                         drift.edits().stream()
                                 .filter(edit -> !drift.leftovers().contains(edit.path())
@@ -51,8 +81,7 @@ record KnownDrift(BackendController backend, Drift drift) {
                                 && overwrites(edit, at, before, after)
                                 && !isOverwrittenAlready(at, before))
                         .map(at -> effect(edit, at, before))
-                        .stream())
-                .toList();
+                        .stream());
     }
 
     /** Whether an earlier change has overwritten a drifted value already. The drift still has that value until the comparison after the change. */
@@ -96,7 +125,10 @@ record KnownDrift(BackendController backend, Drift drift) {
         } else {
             text = "overwrites " + place + ", which somebody has changed at the backend";
         }
-        return new DestructiveEffect(
-                before.target(), backend.id().name(), "", DestructiveEffect.Kind.OVERWRITE, at.path(), text);
+        return effect(before, at.path(), text);
+    }
+
+    private DestructiveEffect effect(TargetSnapshot before, Path place, String text) {
+        return new DestructiveEffect(before.target(), backend.id().name(), "", DestructiveEffect.Kind.OVERWRITE, place, text);
     }
 }

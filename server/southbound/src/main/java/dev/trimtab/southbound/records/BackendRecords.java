@@ -54,6 +54,7 @@ public record BackendRecords(
     private static final String REBOOTS = FACTS + "#reboots/";
     private static final String COMMITS = FACTS + "#commits/";
     private static final String TESTS = FACTS + "#tests/";
+    static final String CORRECTIONS = FACTS + "#corrections/";
     private static final String NOTICES = FACTS + "#notices/";
     private static final Codec<Notice[]> NOTICE_CODEC = Codec.json(JSON, Notice[].class);
 
@@ -104,6 +105,7 @@ public record BackendRecords(
                 UNREAD_UNDOS,
                 UNSAVED,
                 NOTICES,
+                CORRECTIONS,
                 COMMITS,
                 TESTS,
                 REBOOTS)) {

@@ -143,8 +143,8 @@ public final class ComparisonCommands implements Controller {
             }
             case Command.Adopt adopt -> new Event.Adopted(adopt, adopt(adopt));
             case Command.EndComparison(boolean isAfterRestore, boolean differs) -> {
-                drivers.saver().compared();
                 archive();
+                drivers.saver().compared();
                 yield new Event.ComparisonEnded(
                         isAfterRestore || (differs && drivers.parts().holds().awaitsReview())
                                 ? drivers.revocations(intended()).orElse(List.of())

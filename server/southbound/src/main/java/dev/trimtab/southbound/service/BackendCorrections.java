@@ -81,7 +81,7 @@ public record BackendCorrections(Backends backends, ReadService reads, Transacti
      * What a correction would do.
      *
      * @param revoked the access that it gives again, unless the request withholds that
-     * @param effects of the changes that wait for an adapter
+     * @param effects of the changes that wait
      * @param refusal why the request would be refused; empty if it would not
      */
     public record Plan(
@@ -123,7 +123,9 @@ public record BackendCorrections(Backends backends, ReadService reads, Transacti
                 holds,
                 revoked.orElse(List.of()),
                 chosen.stream()
-                        .flatMap(one -> BackendEffects.ofWaiting(one, present).stream())
+                        .flatMap(one -> one.isDevice()
+                                ? one.drivers().stream().flatMap(drivers -> drivers.heldBack(present).stream())
+                                : BackendEffects.ofWaiting(one, present).stream())
                         .filter(effect -> visible.visibility().seesAllOf(effect.path()))
                         .toList(),
                 deletesMost,

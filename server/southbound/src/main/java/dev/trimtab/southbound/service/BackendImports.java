@@ -84,6 +84,7 @@ public record BackendImports(Backends backends, ReadService reads, TransactionSe
                             "the device identity check has found another device at this address. To adopt its configuration, name the target instead of using a selector")
                     .asException();
         }
+        backends.of(target).forEach(one -> one.hold().requireAdoptable(one.log(), visible.view().snapshot()));
         if (backends.isObserved(target)) {
             return wholeAdoption(principal, target, takesReset);
         }

@@ -1,5 +1,7 @@
 package dev.trimtab.southbound.service;
 
+import dev.trimtab.core.read.VisibleTarget;
+import java.util.TreeMap;
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Sets;
@@ -165,6 +167,49 @@ public record PriorImports(Backends backends, ReadService reads, TransactionServ
                 }))
                 .flatMap(plan -> plan.stream().flatMap(one -> one.imports().stream()))
                 .toList();
+    }
+
+    /**
+     * Returns the deletes that would do nothing, although a device has their entry or value. A device that cannot be read has none. A
+     * delete that comes with a new value for its node does not count.
+     */
+    public List<Operation> idleDeletes(Principal principal, List<Operation> all, Predicate<Operation> counts) {
+        Map<TargetId, List<Operation>> byTarget = all.stream().collect(Collectors.groupingBy(Operation::target, TreeMap::new, Collectors.toList()));
+        return byTarget.entrySet().stream()
+                .filter(own -> own.getValue().stream().anyMatch(Operation.Delete.class::isInstance) && device(own.getKey()).isPresent())
+                .gather(Gatherers.mapConcurrent(TARGETS_AT_ONCE, own -> device(own.getKey())
+                        .flatMap(device -> reads.find(principal, Action.READ, own.getKey())
+                                .map(reader -> idleDeletes(device, reader, own.getValue(), counts)))
+                        .orElse(List.of())))
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private List<Operation> idleDeletes(
+            BackendController device, VisibleTarget reader, List<Operation> own, Predicate<Operation> counts) {
+        TargetSnapshot present = reader.view().snapshot();
+        List<Operation> deletes = own.stream().filter(one -> one instanceof Operation.Delete && counts.test(one)).toList();
+        List<Operation> absent = ResolvedEdit.all(deletes, present).stream()
+                .filter(edit -> (Nodes.isEntity(edit.at()) || Nodes.isValue(edit.at().schema()))
+                        && present.read(edit.at().id()).isEmpty()
+                        && device.sent().stream().allMatch(sent -> Nodes.at(sent, edit.at().path()).isEmpty())
+                        && own.stream().noneMatch(other -> other.value() != null && Nodes.isWithin(other.path(), edit.operation().path())))
+                .map(ResolvedEdit::operation)
+                .toList();
+        if (absent.isEmpty()) {
+            return List.of();
+        }
+        try {
+            TargetSnapshot shown = read(device, present).snapshot(present);
+            return ResolvedEdit.all(absent, shown).stream()
+                    .filter(edit -> shown.read(edit.at().id())
+                            .filter(node -> !Nodes.isDefault(edit.at().schema(), node))
+                            .isPresent())
+                    .map(ResolvedEdit::operation)
+                    .toList();
+        } catch (FailureException _) {
+            return List.of();
+        }
     }
 
     /** Commits some imports. The entries that they take in part are marked first, so that no policy ever takes one for whole. */

@@ -39,7 +39,10 @@ record AnswerRules(Round round, Promise promise) {
                 && round.fault() != Step.Kind.FALSE_REFUSAL
                 && !isIntoGoneEntry()
                 && round.before().state().isSettled()) {
-            require(isRefused == told.foreseesRefusal(), "1 the preview is wrong about a refusal", told.message());
+            // A preview shows what the change does with consent.
+            boolean mayBeHeldBack = round.step().kind() == Step.Kind.UNASKED
+                    && !told.from(Statement.Source.WARNING).isEmpty();
+            require(isRefused == told.foreseesRefusal() || (isRefused && mayBeHeldBack), "1 the preview is wrong about a refusal", told.message());
         }
     }
 
@@ -60,14 +63,25 @@ record AnswerRules(Round round, Promise promise) {
                                 one.place().endsWith("/password") && round.had().agrees(round.has(), one.place()));
     }
 
+    /** Whether the device still has an entry that a user's change has deleted. */
+    private boolean keepsDeletedEntry() {
+        return round.waiting().stream()
+                .filter(one -> one.number() > 0 && one.undone() == 0 && !one.isImport())
+                .anyMatch(one -> round.has().nodes().stream()
+                        .anyMatch(node -> Values.isEntry(node) && one.before().has(node) && !one.after().has(node)));
+    }
+
     private void judgeStatus(String status) {
         Values has = round.has();
         List<String> broken = promise.brokenBy(has);
         boolean isAsPromised = broken.isEmpty() && promise.misplacedIn(has).isEmpty();
         switch (status) {
-            case "applied" -> require(isAsPromised, "5 applied, but the device differs", broken);
+            case "applied" -> {
+                require(isAsPromised, "5 applied, but the device differs", broken);
+                require(!(round.isFresh() && keepsDeletedEntry()), "5 applied, but the device keeps a deleted entry", has);
+            }
             case "differs" ->
-                require(round.isIgnored() || hasEarlierHash(), "5 differs, but the device has taken it", round.told());
+                require(round.isIgnored() || hasEarlierHash() || keepsDeletedEntry(), "5 differs, but the device has taken it", round.told());
             default -> {
                 // A value that the device has never shown may be one that it hides.
                 List<String> shown = broken.stream()

@@ -2,6 +2,7 @@ package dev.trimtab.southbound.check;
 
 import static java.util.Objects.requireNonNull;
 
+import java.util.function.UnaryOperator;
 import com.google.common.io.Resources;
 import dev.trimtab.claims.Claim;
 import dev.trimtab.claims.ClaimState;
@@ -65,6 +66,11 @@ final class Configurations {
      * @param rendered the nodes of those that no person has set
      */
     record Version(Values values, Values claimed, Set<String> rendered, TargetSnapshot snapshot, LoggedChange change) {
+        Version with(UnaryOperator<Lineage> lineage) {
+            TargetChange other = change.change().with(lineage.apply(change.lineage()));
+            return new Version(values, claimed, rendered, snapshot, new LoggedChange(change.transaction(), other));
+        }
+
         String key() {
             return values + " " + claimed + " " + rendered;
         }

@@ -179,7 +179,7 @@ final class Explorer {
         return ignored == ofServer.size() - 2
                 && switch (last) {
                     case SERVICE -> step.kind() == Step.Kind.SERVICE && Collections.frequency(ofServer, step) % 2 == 1;
-                    case CHANGE, VALUE ->
+                    case CHANGE, UNASKED, VALUE ->
                         step.equals(new Step(
                                 Step.Kind.UNDO, Integer.toString(from.scene().transactions())));
                     default -> false;

@@ -32,6 +32,7 @@ public final class Judge {
 
     private Step.@Nullable Kind fault;
     private boolean isAllImported;
+    private ConsentRules consent = ConsentRules.INITIAL;
 
     /** The rules for the confirmed commit that is under way; null if none is. */
     private @Nullable CommitRules commit;
@@ -76,13 +77,14 @@ public final class Judge {
         this.unanswered = other.unanswered;
         this.fault = other.fault;
         this.commit = other.commit;
+        this.consent = other.consent;
         this.isForced = other.isForced;
         this.isAllImported = other.isAllImported;
     }
 
     /** All that matters to a step that is no undo. */
     String key() {
-        return isAllImported + " " + isForced + commit + unanswered + (waiting.isEmpty() ? "" : waiting + historyKey());
+        return isAllImported + " " + isForced + commit + consent + unanswered + (waiting.isEmpty() ? "" : waiting + historyKey());
     }
 
     /** What else matters to the deletion of the service's instance. */
@@ -248,6 +250,7 @@ public final class Judge {
         judgeValues(round);
         new WriteRules(round, promise).judge();
         new AnswerRules(round, promise).judge();
+        consent = consent.judge(round);
         judgeAdvice(round);
         judgeUndo(round);
         noteEffect(round);

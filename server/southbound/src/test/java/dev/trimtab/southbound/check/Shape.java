@@ -87,6 +87,7 @@ public enum Shape {
     public List<Step> steps(int transactions) {
         List<Step> steps = new ArrayList<>();
         edits.forEach(edit -> steps.add(new Step(Step.Kind.CHANGE, edit)));
+        edits.forEach(edit -> steps.add(new Step(Step.Kind.UNASKED, edit)));
         edits.forEach(edit -> steps.add(new Step(Step.Kind.TIMED, edit)));
         ofColleague.forEach(edit -> steps.add(new Step(Step.Kind.COLLEAGUE, edit)));
         ofValues().forEach(edit -> steps.add(new Step(Step.Kind.VALUE, edit)));

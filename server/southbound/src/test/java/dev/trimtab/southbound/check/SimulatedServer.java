@@ -2,6 +2,10 @@ package dev.trimtab.southbound.check;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.trimtab.southbound.plan.HeldBack;
+import dev.trimtab.core.authz.Source;
+import dev.trimtab.core.command.DestructiveEffect;
+import dev.trimtab.core.command.Consent;
 import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.ListPosition;
 import dev.trimtab.core.command.Operation;
@@ -180,6 +184,9 @@ final class SimulatedServer {
             case CHANGE ->
                 Configurations.change(now, now.values().edited(step.argument()), Lineage.NONE)
                         .map(this::commit);
+            case UNASKED ->
+                Configurations.change(now, now.values().edited(step.argument()), Lineage.NONE)
+                        .map(this::commitAsItIs);
             case VALUE ->
                 Configurations.change(
                                 now,
@@ -235,7 +242,9 @@ final class SimulatedServer {
         if (hasExpired) {
             line.rollBack();
         }
-        return Configurations.undo(timed, log.get(log.size() - 2), timed).flatMap(undo -> deliver(() -> add(undo)));
+        return Configurations.undo(timed, log.get(log.size() - 2), timed)
+                .map(undo -> undo.with(lineage -> lineage.keepingDrift(Source.EXPIRY)))
+                .flatMap(undo -> deliver(() -> add(undo)));
     }
 
     private void restart() {
@@ -269,6 +278,10 @@ final class SimulatedServer {
     }
 
     private Told commit(Version next) {
+        return commitAsItIs(next.with(lineage -> lineage.with(Consent.of(DestructiveEffect.Kind.OVERWRITE), false)));
+    }
+
+    private Told commitAsItIs(Version next) {
         List<BackendPreview> previews = preview(next.change().change());
         add(next);
         return told(
@@ -369,6 +382,9 @@ final class SimulatedServer {
         plan.checked()
                 .drift()
                 .ifPresent(found -> runner.statements.addAll(Statement.of(Statement.Source.PLAN, found.edits())));
+        if (standing() == Sync.REFUSED) {
+            HeldBack.accept(planner().state(), now());
+        }
         return deliver(() ->
                 runner.submit(new Event.CorrectionRequested(TestServer.ADMIN, false, isForced, runner.storedHold())));
     }

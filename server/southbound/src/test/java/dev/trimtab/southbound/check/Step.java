@@ -13,6 +13,8 @@ public record Step(Kind kind, String argument) {
     /** Those from {@link #IMPORT} on have no argument. A fault lasts for the server's next step. */
     public enum Kind {
         CHANGE,
+        /** A change without the consent {@code overwrite}. All other steps have it. */
+        UNASKED,
         /** A change that has to be confirmed. */
         TIMED,
         /** Adds one value to a leaf-list, or removes it. */

@@ -1,5 +1,6 @@
 package dev.trimtab.feature.rollouts;
 
+import java.util.List;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.feature.rollouts.health.HealthReport;
@@ -55,11 +56,11 @@ record HistoryNotes(Workflows workflows, Verifications verifications, ReadServic
     }
 
     @Override
-    public boolean hasPassed(long transaction) {
+    public Optional<List<String>> passedWithout(Principal reader, long transaction) {
         return verifications
                 .find(transaction)
                 .filter(result -> result.outcome() == Verification.Outcome.PASSED)
-                .isPresent();
+                .map(result -> new HealthReport(reads, reader).blindSpots(result.blindSpots(), result.changed()));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.plan.shared;
 
+import java.util.function.Function;
 import dev.trimtab.claims.Claims;
 import dev.trimtab.claims.NodeKey;
 import dev.trimtab.core.authz.RulePattern;
@@ -18,6 +19,7 @@ import java.util.Optional;
  * @param late those of the Sets that got no answer, and may still arrive
  * @param confirmed the one that it confirmed last. Without one it may have the output of an earlier server, as after a recovery
  * @param strictPaths where the change deletes what others have added
+ * @param removals says what the delete of an entry does if others have values in that entry
  */
 public record Basis(
         List<TargetSnapshot> sent,
@@ -27,7 +29,8 @@ public record Basis(
         PriorValues prior,
         DeviceMemory memory,
         List<RulePattern> strictPaths,
-        PlanOptions options) {
+        PlanOptions options,
+        Function<Path, Removal> removals) {
     boolean isStrict(Path node) {
         return strictPaths.stream().anyMatch(pattern -> pattern.covers(node));
     }

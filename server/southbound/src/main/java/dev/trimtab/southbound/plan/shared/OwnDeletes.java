@@ -33,10 +33,10 @@ import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.LeafSetNode;
 
 /**
- * The deletes that take out of a backend what this server has set there, and nothing that others have.
+ * The deletes that take out of a backend what this server has set there.
  *
- * <p>A list entry goes as a whole if nobody else has configured anything in it. Otherwise only what is ours goes, but for the
- * mandatory leaves: a device would refuse the entry without them.
+ * <p>A list entry goes as a whole if it is ours, or if nobody else has configured anything in it. Of any other entry only what is ours
+ * goes, but for the mandatory leaves: a device would refuse the entry without them.
  */
 public final class OwnDeletes {
     private final DeviceReads device;
@@ -49,6 +49,7 @@ public final class OwnDeletes {
 
     private final List<Match> rests = new ArrayList<>();
     private final Set<Path> paths = new LinkedHashSet<>();
+    private final Set<Path> takenFromOthers = new LinkedHashSet<>();
 
     /** Our mandatory leaves in the entries that stay. */
     private final List<Path> needed = new ArrayList<>();
@@ -106,6 +107,11 @@ public final class OwnDeletes {
     /** Returns the values of others in the deleted leaf-lists among the {@link #paths}. They have to be written again. */
     List<Match> rests() {
         return List.copyOf(rests);
+    }
+
+    /** Returns the entries among the {@link #paths} in which others have values. */
+    List<Path> takenFromOthers() {
+        return List.copyOf(takenFromOthers);
     }
 
     /** The outermost nodes that stay, because others use them or the device does not show them. */
@@ -223,8 +229,15 @@ public final class OwnDeletes {
                 paths.add(path);
                 return;
             }
-            if (others == null && !prior.contains(path)) {
-                whyItStays(at, before).ifPresent(why -> leftBehind.put(path, why));
+            LeftBehind why = prior.contains(path) ? null : whyItStays(at, before).orElse(null);
+            Removal removal = why == LeftBehind.SHARED ? basis.removals().apply(path) : Removal.OF_OUR_VALUES;
+            if (removal == Removal.WHOLE && !device.hasFailed()) {
+                paths.add(path);
+                takenFromOthers.add(path);
+                return;
+            }
+            if (others == null && why != null) {
+                leftBehind.put(path, removal == Removal.IN_VAIN ? LeftBehind.OF_OTHERS : why);
             }
         }
         for (Match child : Nodes.below(before, at)) {
@@ -233,14 +246,13 @@ public final class OwnDeletes {
     }
 
     /**
-     * Returns the test whether others use a node. An unread undo deletes a rule whole, since its change has created that rule, and a part
-     * of a rule may match everything.
+     * Returns the test whether others use a node. An unread undo deletes an entry whole, since its change has created that entry.
      *
      * @param around the answer for an outer entry; null if there is none
      */
     private Predicate<Path> usedByOthers(Instance entry, TargetSnapshot before, @Nullable Predicate<Path> around)
             throws BackendUnavailableException {
-        if (basis.options().isUnreadUndo() && Rules.isRule(entry)) {
+        if (basis.options().isUnreadUndo()) {
             return prior::contains;
         }
         return around != null

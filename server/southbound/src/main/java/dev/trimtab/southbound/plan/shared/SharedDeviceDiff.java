@@ -311,6 +311,11 @@ public final class SharedDeviceDiff {
                 .toList();
     }
 
+    /** Returns the entries of ours that are deleted with values of others. */
+    public List<Path> takenFromOthers() {
+        return deletes.takenFromOthers();
+    }
+
     /** The entries that are deleted and written again. */
     public List<Path> moved() {
         return List.copyOf(moved);

@@ -1,5 +1,7 @@
 package dev.trimtab.southbound.plan.undo;
 
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.southbound.observe.Additions;
 import com.google.common.collect.Lists;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.JsonWriter;
@@ -128,6 +130,23 @@ public record Overwrites(ChangedNodes changed, TargetSnapshot intended, Delivery
                     return true;
                 }));
         return nodes;
+    }
+
+    /** Returns what others have added to an entry that the change deletes, as it may be stored. */
+    public List<Node> ofOthers(Path entry, List<TargetSnapshot> ours) {
+        Map<Path, Node> nodes = new LinkedHashMap<>();
+        reads.optional(() -> reads.beforeWriting(List.of(entry), intended)).ifPresent(present -> {
+            TargetSnapshot shown = Nodes.with(intended, present.tree());
+            List<Path> added = new Additions(intended.model(), ours, present, reads.areExact())
+                    .ofOthers(entry, state.memory()).stream().map(Edit::path).toList();
+            new ChangedNodes(Nodes.empty(intended), shown, added, _ -> false).walk(at -> {
+                if (!Nodes.isDefault(at.schema(), shown.read(at.id()).orElseThrow())) {
+                    ChangedNodes.describe(shown, at, entry, nodes);
+                }
+                return true;
+            });
+        });
+        return nodes.values().stream().map(this::storable).toList();
     }
 
     /**

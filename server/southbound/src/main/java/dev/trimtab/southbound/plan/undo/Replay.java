@@ -52,6 +52,15 @@ public final class Replay {
      * @param isNew false if an earlier try has stored all of it
      */
     public record Saving(LoggedChange change, Optional<List<Node>> nodes, List<Node> named, boolean isNew) {
+        /** Returns this saving with more values to store, and with a node that is only named. */
+        public Saving adding(List<Node> more, Node alsoNamed) {
+            Optional<List<Node>> all = nodes.map(saved -> Stream.concat(
+                            saved.stream(),
+                            more.stream().filter(node -> saved.stream().noneMatch(one -> one.path().equals(node.path()))))
+                    .toList());
+            return new Saving(change, all, Stream.concat(named.stream(), Stream.of(alsoNamed)).toList(), isNew || !all.equals(nodes));
+        }
+
         public Saving with(UnaryOperator<Node> mapping) {
             return new Saving(change, nodes.map(all -> all.stream().map(mapping).toList()), named, isNew);
         }

@@ -128,8 +128,8 @@ public final class HealthReport {
                 BlindSpot.of(changes, baseline, baseline), changes.byTarget().size());
     }
 
-    /** A sentence names its targets unless it is true of all that are changed. */
-    private List<String> blindSpots(List<BlindSpot> spots, int changed) {
+    /** Words some blind spots. A sentence names its targets unless it is true of all that are changed. */
+    public List<String> blindSpots(List<BlindSpot> spots, int changed) {
         Map<String, Set<String>> targets = new TreeMap<>();
         spots.stream()
                 .filter(spot -> visibility.apply(spot.target()).isPresent())
