@@ -11,20 +11,26 @@
     - ansible.builtin.command: >-
         {{ colleague }} {{ eth1 }} '{"mtu": 1400, "description": "theirs"}'
 
-    - name: Drift at the task's places is a change
+    - name: Drift at the task's places fails it
       trimtab.control.config: &mtu {operations: [{path: "{{ eth1 }}", value: {mtu: 9000}}]}
       check_mode: "{{ item }}"
       loop: [true, false]
       register: it
-      failed_when: it is failed or it is not changed or it.drift[0].edits | map(attribute='before') | list != [1400]
-    - name: Drift elsewhere is not
+      failed_when: >-
+        it is changed or 'drift: correct' not in it.msg or it.drift[0].edits | map(attribute='before') | list != [1400]
+    - name: Drift elsewhere does not
       trimtab.control.config: {operations: [{path: "{{ eth1 }}/enabled", value: true}]}
       register: it
       failed_when: it is failed or it is changed
     - name: A task corrects no more than it sets
       trimtab.control.config: {<<: *mtu, drift: correct}
+      check_mode: "{{ item[0] }}"
+      loop: [[true, true], [false, true], [false, false]]
       register: it
-      failed_when: it is changed or 'description' not in it.msg
+      failed_when: it is failed or it.changed != item[1]
+    - trimtab.control.drift: {}
+      register: it
+      failed_when: it.drift[0].edits | map(attribute='before') | list != ['theirs']
     - name: A correction has a plan, and is then done
       trimtab.control.config:
         drift: correct
@@ -48,4 +54,4 @@
     - name: An entry that only the device has is not absent
       trimtab.control.config: {state: absent, operations: [{path: "/interfaces/interface[name=eth9]"}]}
       register: it
-      failed_when: it is not changed or it.drift[0].unmanaged | length != 1
+      failed_when: it is changed or 'is on the device' not in it.msg

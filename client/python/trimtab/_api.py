@@ -81,6 +81,11 @@ class Api:
             Request("POST", url, {"path": path}, headers, arguments, TIMEOUT_SECONDS, is_idempotent=False)
         )
 
+    def import_paths(self, target: str, paths: list[str]) -> Answer:
+        """Imports some paths of a target's device."""
+        url, query = _path("targets", target, "import"), {"paths": ",".join(paths)}
+        return self._send(Request("POST", url, query, {}, None, TIMEOUT_SECONDS, is_idempotent=False))
+
     def settle_drift(self, how: str, **query: Any) -> Answer:
         """Corrects or adopts the drift of one page of a selector's targets."""
         is_dry_run = bool(query.get("dry_run"))

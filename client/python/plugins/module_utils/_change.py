@@ -30,7 +30,10 @@ def change(module: Module) -> None:
     if corrected and module.check_mode:
         answer["previews"] = [one for one in answer.get("previews", []) if one["target"] not in corrected]
     elif corrected:
-        answer, findings = _dry_run(module, body), [one for one in findings if one["target"] not in corrected]
+        answer = _dry_run(module, body, compare=True)
+        findings = module.secrets.mask(answer.pop("drift", []))
+        if places := _drift.places_of(findings):
+            raise TaskError(f"the backend still differs: {summary(places)}")
     drift_edits = len(module.diff)
     for attempt in range(1, ATTEMPTS_MAX + 1):
         del module.diff[drift_edits:]
@@ -76,12 +79,15 @@ def _dry_run(module: Module, body: Json, compare: bool = False) -> Json:
 
 
 def _settle(module: Module, findings: list[Json]) -> list[str]:
-    """Reports or corrects the drift at the task's places. Returns the targets that it corrects."""
+    """Fails on the drift at the task's places, or corrects it. Returns the targets that it corrects."""
     if module.params["drift"] == "ignore":
         return []
-    if module.params["drift"] == "report":
-        _drift.report(module, findings)
-        return []
+    module.result["drift"] = findings
+    if module.params["drift"] == "report" and (places := _drift.places_of(findings)):
+        raise TaskError(
+            "nothing is changed, because the backend has other values than the configuration, and would keep them. "
+            f"To overwrite them, add drift: correct. The places are: {summary(places)}"
+        )
     if entries := _drift.places_of(findings, "unmanaged"):
         raise TaskError(f"Trimtab deletes only what it manages, so add import: true for: {summary(entries)}")
     _drift.report(module, [one for one in findings if not one["edits"]])

@@ -4,9 +4,11 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable, Iterator
+from functools import partial
 from typing import Any
 
 from ._module import Json, Module, TaskError, given, summary
+from ._operations import operations_of
 
 PAGE = 50
 NAMES_PER_SELECTOR = 25
@@ -26,35 +28,50 @@ def report(module: Module, findings: list[Json]) -> None:
     if places := places_of(findings):
         module.result["changed"] = True
         module.warn(f"the backend differs, and is not corrected: {summary(places)}")
-    if entries := places_of(findings, "unmanaged"):
-        module.result["changed"] = True
-        module.warn(f"the device still has what Trimtab does not manage; import it to delete it: {summary(entries)}")
     if reasons := _unknown(findings):
         module.warn(f"not compared with the backend: {summary(reasons)}")
 
 
 def correct(module: Module, selectors: list[str], within: list[Json] | None = None) -> None:
-    """Plans for all targets first. `within` has the only differences that may be overwritten."""
+    """Plans for all targets first. `within` has the only differences that may be overwritten.
+
+    Of a target that has drifted elsewhere too, those are imported, so that the caller's change writes them again.
+    """
     plans = [one for selector in selectors for one in _settle(module, "correct", selector=selector, dry_run=True)]
     findings = [_finding(one | one.get("correction", {})) for one in plans if one["outcome"] != "unchanged"]
     module.result["drift"] = findings
     held = [one["target"] for one in plans if one.get("correction", {}).get("holds")]
     if reasons := [f"{target}: it is held, so a person has to correct it" for target in held] + _unknown(findings):
         raise TaskError(f"nothing is corrected: {summary(reasons)}")
-    if within is not None and (others := sorted(set(places_of(findings)) - set(places_of(within)))):
-        raise TaskError(
-            "nothing is corrected, because that would also overwrite what this task does not set. "
-            f"Correct or adopt the whole target with the module drift: {summary(others)}"
-        )
+    partly = [] if within is None else _partly(module, findings, within)
+    skipped = {one["target"] for one in partly}
+    findings = [one for one in findings if one["target"] not in skipped]
     effects = [effect for one in plans for effect in one.get("correction", {}).get("effects", [])]
     module.require_allowed(effects, "nothing is corrected, because the correction has")
-    for one in findings:
+    for one in findings + partly:
         module.show(one["target"], one["edits"], "(at the backend)")
-    module.result["changed"] = bool(findings)
+    module.result["changed"] = bool(findings + partly)
     if not module.check_mode:
+        for one in partly:
+            module.write(partial(module.api.import_paths, one["target"], [edit["path"] for edit in one["edits"]]))
         drifted = [one["target"] for one in findings]
         _require_success([one for some in by_name(drifted) for one in _settle(module, "correct", selector=some)])
         _await_same(module, drifted)
+
+
+def _partly(module: Module, findings: list[Json], within: list[Json]) -> list[Json]:
+    """The drift at the task's places, of the targets that have more. Only a leaf's value can be imported and set again."""
+    own = set(places_of(within))
+    others = {one["target"]: more for one in findings if (more := sorted(set(places_of([one])) - own))}
+    partly = [one for one in within if one["target"] in others]
+    sets_values = all(one["operation"] in ("update", "replace") for one in operations_of(module.params))
+    for one in partly:
+        if not sets_values or any(isinstance(edit.get("after", {}), (dict, list)) for edit in one["edits"]):
+            raise TaskError(
+                "nothing is corrected, because that would also overwrite what this task does not set. "
+                f"Correct or adopt the whole target with the module drift: {summary(others[one['target']])}"
+            )
+    return partly
 
 
 def adopt(module: Module, selector: str) -> None:

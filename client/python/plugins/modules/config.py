@@ -68,8 +68,9 @@ options:
   drift:
     description:
       - What to do if a backend differs from the configuration at the places of the operations.
-      - V(report) warns, and counts it as a change.
-      - V(correct) sends the configuration again. It fails if the target has drifted elsewhere too, or is held.
+      - V(report) fails, since the backend would keep its own values.
+      - V(correct) writes the task's values again, and leaves other drift as it is. It fails if the target is held,
+        or if it has drifted elsewhere too and the task's drift is more than the values of leaves.
         The module M(trimtab.control.drift) corrects or adopts a whole target.
       - V(ignore) compares nothing. The task then fails if the target is known to have drifted at these places.
     type: str

@@ -250,6 +250,10 @@ final class ConfiguredRouter implements AutoCloseable {
         return delivered(server.commit(update(path, value)));
     }
 
+    CommitResult overwrite(Operation... operations) {
+        return delivered(server.commitAllowing(DestructiveEffect.Kind.OVERWRITE, operations));
+    }
+
     CommitResult undo(CommitResult change) {
         return delivered(server.service().rollbacks().rollBack(TestServer.ADMIN, change.index(), "", false));
     }

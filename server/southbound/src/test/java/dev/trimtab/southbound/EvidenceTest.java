@@ -191,12 +191,13 @@ class EvidenceTest {
 
     @Test
     void entryThatStaysOnTheDeviceIsReportedUntilItIsGone() {
-        FakeBackend device = add("\"drift\":\"report\"");
+        FakeBackend device = addEmpty("\"drift\":\"report\"");
         device.configure("/ports/port[name=p1]/text", "\"theirs\"");
+        result(update("/ports/port[name=p1]/mtu", "1500"));
 
         TargetResult answer = result(delete("/ports/port[name=p1]"));
 
-        assertThat(answer.status()).isEqualTo(TargetResult.Status.APPLIED);
+        assertThat(answer.status()).isEqualTo(TargetResult.Status.DIFFERS);
         assertThat(answer.message()).contains("still on the device", "/ports/port[name=p1]");
         awaitState("left-behind\":[\"/ports/port[name=p1]\"]");
         device.remove("/ports/port[name=p1]");

@@ -47,14 +47,6 @@ class HeldBackTest {
         return router.delivered(router.server.commit(operation));
     }
 
-    private CommitResult overwrite(Operation operation) {
-        return router.delivered(router.server.commitAllowing(Kind.OVERWRITE, operation));
-    }
-
-    private CommitResult undo(CommitResult change) {
-        return router.delivered(router.server.service().rollbacks().rollBack(TestServer.ADMIN, change.index(), "", false));
-    }
-
     private static Request correction(Consent consent) {
         return new Request("", false, Access.UNDECIDED, false, false, "", consent);
     }
@@ -88,7 +80,7 @@ class HeldBackTest {
 
         assertHeldBack(change, MTU);
         assertThat(router.device().at(MTU)).isEqualTo("1400");
-        assertThat(router.result(undo(change)).status()).isEqualTo(Status.APPLIED);
+        assertThat(router.result(router.undo(change)).status()).isEqualTo(Status.APPLIED);
         assertThat(router.device().at(MTU)).isEqualTo("1400");
     }
 
@@ -110,9 +102,9 @@ class HeldBackTest {
 
         CommitResult deletion = commit(delete(MTU));
         assertHeldBack(deletion, MTU);
-        undo(deletion);
+        router.undo(deletion);
 
-        assertHeldBack(undo(change), MTU);
+        assertHeldBack(router.undo(change), MTU);
         assertThat(device.at(MTU)).isEqualTo("1400");
     }
 
@@ -121,7 +113,7 @@ class HeldBackTest {
         assertThat(router.result(commit(update(MTU, "9000"))).status()).isEqualTo(Status.APPLIED);
         device.configure(MTU, "1400");
 
-        overwrite(update(MTU, "1280"));
+        router.overwrite(update(MTU, "1280"));
 
         assertThat(device.at(MTU)).isEqualTo("1280");
     }
@@ -155,13 +147,13 @@ class HeldBackTest {
         CommitResult deletion = commit(delete(FILTER));
         assertHeldBack(deletion, FILTER);
         assertThat(device.at(FILTER)).contains("lab", "permit", "theirs");
-        undo(deletion);
+        router.undo(deletion);
 
         assertThat(router.preview(delete(FILTER))).contains("theirs", "it is deleted");
-        CommitResult allowed = overwrite(delete(FILTER));
+        CommitResult allowed = router.overwrite(delete(FILTER));
         assertThat(device.at(FILTER)).isEmpty();
 
-        undo(allowed);
+        router.undo(allowed);
         assertThat(device.at(FILTER)).contains("lab", "permit", "theirs");
     }
 
@@ -187,17 +179,27 @@ class HeldBackTest {
                         .anyMatch(effect -> effect.text().contains(FILTER + "/remark")));
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"remark", "verdict"})
-    void automaticUndoDeletesTheEntryThatItsChangeHasCreatedWhole(String edited) {
+    @Test
+    void automaticUndoKeepsAllOfANewEntryInWhichAColleagueHasEditedOurValue() {
+        CommitResult change = router.delivered(router.server.commit(update(FILTER, PERMIT), update("/net/host", "'r9'")));
+        device.configure(FILTER + "/verdict", json("'log'"));
+
+        var _ = router.server.service().rollbacks().undo(TestServer.ADMIN, router.result(change));
+
+        await().until(() -> device.at("/net/host").contains("r1"));
+        assertThat(device.at(FILTER)).contains("lab", "log");
+    }
+
+    @Test
+    void automaticUndoDeletesANewEntryWholeToWhichAColleagueHasAdded() {
         CommitResult change = router.set(FILTER, PERMIT);
-        device.configure(FILTER + "/" + edited, json("'theirs'"));
+        device.configure(FILTER + "/remark", json("'theirs'"));
 
         var _ = router.server.service().rollbacks().undo(TestServer.ADMIN, router.result(change));
 
         await().until(() -> !device.at(FILTER).contains("lab"));
         assertThat(device.at(FILTER)).isEmpty();
-        router.awaitState("overwritten", FILTER + "/" + edited);
+        router.awaitState("overwritten", FILTER + "/remark");
     }
 
     @Test
@@ -215,7 +217,7 @@ class HeldBackTest {
     void deleteOfAnEntryThatTheDeviceHadBeforeRemovesOurValuesAndFails() {
         router.set(PORT + "/text", "'ours'");
 
-        CommitResult deletion = overwrite(delete(PORT));
+        CommitResult deletion = router.overwrite(delete(PORT));
 
         assertThat(router.result(deletion).status()).isEqualTo(Status.DIFFERS);
         assertThat(router.result(deletion).message()).contains("still on the device", PORT);

@@ -527,7 +527,7 @@ class ReadBackTest {
         outcome(user("ann"));
         device().configure(ANN + "/uid", "7");
 
-        assertThat(outcome(delete(ANN)).message()).contains("configuration of others", ANN);
+        assertThat(outcome(delete(ANN)).message()).contains("held back", ANN);
         assertThat(device().at(ANN + "/uid")).isEqualTo("7");
     }
 

@@ -158,7 +158,7 @@ class SharedBackendTest {
     void deletedEntryThatSomebodyElseUsesKeepsWhatIsTheirs() throws InterruptedException {
         applied(update("/ports/port[name=p1]", port("p1", "\"mtu\":9000")));
 
-        applied(delete("/ports/port[name=p1]"));
+        answered(TargetResult.Status.DIFFERS, delete("/ports/port[name=p1]"));
 
         assertThat(backend().told()).last().isEqualTo("-/ports/port[name=p1]/config/mtu");
         assertThat(backend().configuration()).doesNotContain("9000");
@@ -167,10 +167,11 @@ class SharedBackendTest {
     @ParameterizedTest
     @ValueSource(strings = {"peer[id=theirs]", "trace"})
     void entryWithAnEmptyNodeOfOthersStaysWithWhatIsMandatory(String theirs) throws InterruptedException {
+        backend().configure("/link[id=1]", "{\"type\":\"copper\"}");
         applied(update("/link[id=1]", "{\"type\":\"fiber\",\"mtu\":9000}"));
         backend().configure("/link[id=1]/" + theirs, "{}");
 
-        applied(delete("/link[id=1]"));
+        answered(TargetResult.Status.DIFFERS, delete("/link[id=1]"));
 
         assertThat(backend().told()).last().isEqualTo("-/link[id=1]/mtu");
     }

@@ -91,13 +91,24 @@ class SkippedNodesTest {
     @Test
     void deletedPolicyLeavesNoEmptyTerms() {
         String policy = "/net/policy[name=p]";
-        router.device().configure(policy, json("{'term':[{'id':'a'},{'id':'b','action':'drop'},{'id':'c'}]}"));
+        router.device().configure(policy, json("{'term':[{'id':'a'}]}"));
         router.device().reportJson(policy + "/term[id=a]", INACTIVE);
-        manage(false);
+        router.set(policy, "{'term':[{'id':'b','action':'drop'},{'id':'c'}]}");
         assertDeletedAndRestored(policy, policy + "/term[id=b]");
 
         router.device().reportJson(policy + "/term[id=c]", INACTIVE);
         assertRefused(delete(policy));
+    }
+
+    @Test
+    void importedPolicyWithADeactivatedTermIsNotDeletedWithoutConsent() {
+        String policy = "/net/policy[name=p]";
+        router.device().configure(policy, json("{'term':[{'id':'a'},{'id':'b','action':'drop'}]}"));
+        router.device().reportJson(policy + "/term[id=a]", INACTIVE);
+        manage(false);
+
+        assertThat(router.result(router.server.commit(delete(policy))).message()).contains("held back", policy);
+        assertThat(router.device().told()).isEmpty();
     }
 
     @Test
@@ -145,9 +156,9 @@ class SkippedNodesTest {
         router.awaitState("waits until the device can be read");
         assertThat(router.device().configuration()).contains(LONG, "\"3\"");
         router.device().reveal();
-        router.set("/net/host", "'r9'");
 
-        assertThat(router.device().configuration()).contains(LONG, "r9");
+        router.awaitState("held back");
+        assertThat(router.device().configuration()).contains(LONG, "\"3\"");
     }
 
     @ParameterizedTest

@@ -111,7 +111,7 @@ class UndoTest {
         router.device().configure(PORT + "/mtu", "1400");
 
         assertThat(router.preview(update(PORT + "/mtu", "9000"))).contains("is 1400 on the device, not 1500");
-        CommitResult change = router.set(PORT + "/mtu", "9000");
+        CommitResult change = router.overwrite(update(PORT + "/mtu", "9000"));
         assertThat(router.preview(
                         router.server.service().rollbacks().rollBack(TestServer.ADMIN, change.index(), "", true)))
                 .contains("1400 returns");

@@ -346,7 +346,7 @@ class DeviceArchiveTest {
         JsonNode first = send("GET", "/api/v1/history?kind=change&limit=1&target=" + target, "");
         assertThat(send("GET", "/api/v1/history?kind=change&target=" + target + "&before=" + first.path("next").asText(), "")
                         .toString())
-                .contains("9000")
+                .contains("Add interface eth1")
                 .doesNotContain("Correction");
     }
 

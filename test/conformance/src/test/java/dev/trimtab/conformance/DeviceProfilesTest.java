@@ -546,8 +546,8 @@ class DeviceProfilesTest {
     void deviceThatResetsTheGetOfAnAbsentEntryIsReadFromItsTopNode() throws IOException {
         try (var device = new VendorDevice(Vendor.EOS, model)) {
             connect(device.port(), profile(Vendor.EOS));
-            applied("update", "/ports", "{'port':[{'name':'a','mtu':9000},{'name':'shared','mtu':9000}]}");
             configure(device.inside(), "{'box:ports':{'port':[{'name':'shared','box-extra:ethernet':{'speed':1}}]}}");
+            applied("update", "/ports", "{'port':[{'name':'a','mtu':9000},{'name':'shared','mtu':9000}]}");
             assertThat(change("delete", "/ports/port[name=shared]", "").body().toString())
                     .contains("still on the device");
             device.resetGetsOfAbsentNodes();
@@ -781,7 +781,7 @@ class DeviceProfilesTest {
             assertThat(compared("update", mtu, "9100"))
                     .as("the change overwrites it")
                     .isEmpty();
-            assertThat(compared("delete", "/ports/port[name=c]", "")
+            assertThat(compared("delete", "/ports/port[name=*]", "")
                             .at("/0/unmanaged/0")
                             .asText())
                     .isEqualTo("/ports/port[name=c]");

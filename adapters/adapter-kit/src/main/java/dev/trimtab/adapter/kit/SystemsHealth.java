@@ -89,6 +89,17 @@ public final class SystemsHealth {
         change(target, system, before -> health(before, failure, refusal));
     }
 
+    /** The adapter has corrected drift by itself, so a target's systems are in sync only since now. The server asks for the correction then. */
+    public void corrected(TargetId target) {
+        synchronized (this) {
+            targets.getOrDefault(target, new TreeMap<>())
+                    .replaceAll((_, before) -> before.status == SystemStatus.IN_SYNC
+                            ? health(null, before.status, before.reason, before.refusal)
+                            : before);
+        }
+        onChange.accept(target);
+    }
+
     /** A change is on its way to a system. One that does not answer stays unreachable. */
     public void pending(TargetId target, URI system) {
         change(

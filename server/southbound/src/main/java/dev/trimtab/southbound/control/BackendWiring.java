@@ -1,5 +1,7 @@
 package dev.trimtab.southbound.control;
 
+import dev.trimtab.southbound.driver.Drivers;
+import dev.trimtab.southbound.state.SystemHealth;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.southbound.apply.UnsavedEdits;
 import dev.trimtab.southbound.backend.Backend;
@@ -54,7 +56,16 @@ record BackendWiring(BackendController of, Runner runner, UnsavedEdits unsavedEd
                 of.shared().telemetry(),
                 of.stream(),
                 this,
-                systems -> of.submit(new Event.SystemsReported(List.copyOf(systems))));
+                systems -> reported(List.copyOf(systems)));
+    }
+
+    private void reported(List<SystemHealth> systems) {
+        List<SystemHealth> earlier = of.status().systems();
+        of.submit(new Event.SystemsReported(systems));
+        if (systems.stream().anyMatch(one -> earlier.stream().anyMatch(one::renews))) {
+            of.drivers().map(Drivers::parts).ifPresent(parts -> Thread.startVirtualThread(
+                    () -> of.shared().corrections().collect(parts.context(), parts.backend())));
+        }
     }
 
     @Override

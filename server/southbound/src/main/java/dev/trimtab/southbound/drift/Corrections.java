@@ -1,5 +1,11 @@
 package dev.trimtab.southbound.drift;
 
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.southbound.observe.Correction;
+import dev.trimtab.southbound.observe.Observed;
+import dev.trimtab.southbound.backend.Systems;
+import dev.trimtab.southbound.backend.Backend;
+import dev.trimtab.southbound.records.BackendContext;
 import dev.trimtab.engine.failure.FailureException;
 import java.time.InstantSource;
 import dev.trimtab.southbound.records.PastCorrections;
@@ -47,6 +53,20 @@ public record Corrections(Audit audit, Principal timer, PastCorrections history,
             } catch (FailureException _) {
                 // A full store stops no delivery, and the audit log has the correction.
             }
+        }
+    }
+
+    /** Records an adapter's own corrections. It checks its systems more often than the server, and corrects them if the policy says so. */
+    public void collect(BackendContext context, Backend backend) {
+        Systems systems = backend.systems().orElse(null);
+        TargetSnapshot given = context.sent().confirmed().orElse(null);
+        if (systems != null
+                && given != null
+                && backend.session() != 0
+                && Observed.of(() -> ReportedDrift.of(context, given, new Systems.Findings(systems.takeCorrections(), "")))
+                        instanceof Observed.Compared done) {
+            var hashed = new HashedLeaves(backend.habits(), context.connection().drift());
+            record(context.id(), given.model(), done.correctable(Correction.FORCED), null, hashed, AuditEvent.Outcome.DONE);
         }
     }
 

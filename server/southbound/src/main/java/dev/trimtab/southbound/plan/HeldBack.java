@@ -75,7 +75,9 @@ public record HeldBack(DeliveryState state, Goal goal, DeliveryPlan plan) {
     private boolean needsConsent(Node node, LoggedChange change) {
         boolean overwritesDrift = state.policy().correctsDrift() || goal.waiting().whole();
         if (isInDeletedEntry(node) && (isEntry(node) || !isManaged(node, change))) {
-            return !(state.policy().isExclusive() && overwritesDrift)
+            // At an exclusive device, what others add is drift. A node that an import skips is not.
+            boolean hasSkipped = plan.reads().foreign().stream().anyMatch(one -> Nodes.isWithin(one.path(), node.path()));
+            return (hasSkipped || !(state.policy().isExclusive() && overwritesDrift))
                     && !Nodes.isWithin(node.path(), Set.copyOf(state.memory().paths(DeviceMemory.Kind.ADDED)));
         }
         // Without read-back, nobody knows whether the device itself has rewritten a value.
@@ -110,7 +112,7 @@ public record HeldBack(DeliveryState state, Goal goal, DeliveryPlan plan) {
                         .anyMatch(one -> Nodes.json(one, node.path()).equals(Optional.of(node.text())));
     }
 
-    /** An automatic undo never waits. It keeps the edits of others, except in an entry that its change has created. */
+    /** An automatic undo never waits. It keeps the edited values, and may delete what its change has created. */
     private boolean isAllowed(LoggedChange change) {
         return change.lineage().consent().allows(DestructiveEffect.Kind.OVERWRITE)
                 || change.lineage().is(Lineage.Mark.KEEPS_DRIFT)

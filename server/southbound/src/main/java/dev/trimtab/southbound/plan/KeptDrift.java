@@ -57,7 +57,7 @@ record KeptDrift(DeliveryState state, Route route, Set<Path> restoredOrders, Dev
                         .isPresent();
     }
 
-    /** What somebody has set or deleted at the device since the change that an undo takes back. An entry that goes keeps nothing. */
+    /** What somebody has set or deleted at the device since the change that an undo takes back. */
     private List<Node> atUndo(LoggedChange undo) {
         TargetSnapshot to = route.to();
         ChangedNodes changed = ChangedNodes.of(
@@ -82,9 +82,19 @@ record KeptDrift(DeliveryState state, Route route, Set<Path> restoredOrders, Dev
                 .filter(node -> (node.kind() == Kind.VALUE || node.kind() == Kind.ABSENT)
                         && (wasShown
                                 || changed.before().read(at(node.path()).id()).isEmpty())
-                        && !ChangedNodes.agree(shown, to, at(node.path()))
-                        && Nodes.entityAround(to.model(), node.path()).stream().allMatch(entry -> to.read(entry.id()).isPresent()))
+                        && !ChangedNodes.agree(shown, to, at(node.path())))
+                .flatMap(node -> withItsEntry(node, shown))
+                .distinct()
                 .toList();
+    }
+
+    /** Returns a kept node with all of the entry that the undo would delete around it, since no part of that entry may stay alone. */
+    private Stream<Node> withItsEntry(Node kept, TargetSnapshot shown) {
+        return Stream.iterate(kept.path().parent(), path -> !path.isRoot(), Path::parent)
+                .filter(path -> Nodes.isEntity(at(path)) && Nodes.at(route.to(), path).isEmpty())
+                .reduce((_, outer) -> outer)
+                .map(entry -> new ChangedNodes(Nodes.empty(shown), shown, List.of(entry), _ -> false).values().stream())
+                .orElseGet(() -> Stream.of(kept));
     }
 
     /**

@@ -124,7 +124,7 @@ public final class ComparisonCommands implements Controller {
         drivers.archiver().noteAuthors(runner.state().watch().events().earlier());
         return switch (command) {
             case Command.BeginComparison() -> {
-                auditOwnCorrections();
+                services.corrections().collect(context, backend);
                 drivers.archiver().drop();
                 // A value that a test has left must be neither adopted nor archived.
                 yield new Event.ComparisonBegun(
@@ -252,31 +252,6 @@ public final class ComparisonCommands implements Controller {
                     || !device.has(PathResolver.resolve(given.model(), entry), given)) {
                 context.report().leftBehind(Map.of(), List.of(entry));
             }
-        }
-    }
-
-    /**
-     * Writes an adapter's own corrections to the audit log. It checks its systems more often than the server, and corrects them if the
-     * policy says so.
-     */
-    private void auditOwnCorrections() {
-        Systems systems = backend.systems().orElse(null);
-        TargetSnapshot given = context.sent().confirmed().orElse(null);
-        if (systems != null
-                && given != null
-                && backend.session() != 0
-                && Observed.of(() ->
-                                ReportedDrift.of(context, given, new Systems.Findings(systems.takeCorrections(), "")))
-                        instanceof Observed.Compared done) {
-            services.corrections()
-                    .record(
-                            context.id(),
-                            given.model(),
-                            done.correctable(Correction.FORCED),
-                            null,
-                            new HashedLeaves(
-                                    backend.habits(), context.connection().drift()),
-                            AuditEvent.Outcome.DONE);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.state;
 
+import java.util.Objects;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.core.port.alarm.Finding;
@@ -95,6 +96,11 @@ public record SystemHealth(
     /** Whether the adapter's identity check has found another system at this address. */
     public boolean isAnother() {
         return Cause.of(leaves.getOrDefault("cause", "")) == Cause.ANOTHER;
+    }
+
+    /** Whether a system that was in sync is so since a later time. An adapter tells in that way that it has corrected drift. */
+    public boolean renews(SystemHealth earlier) {
+        return name.equals(earlier.name) && status == Status.IN_SYNC && earlier.status == Status.IN_SYNC && !Objects.equals(leaves.get("since"), earlier.leaves.get("since"));
     }
 
     public boolean isAway() {

@@ -404,12 +404,34 @@ class DeliveryCheckTest {
     }
 
     @Test
-    void cancellationWithoutAnAnswerNamesWhatItHasOverwrittenAfterItsRetry() {
+    void cancellationKeepsAColleaguesValue() {
         assertThat(story(
                         Shape.MANDATORY,
                         "change link[a]/kind=u, timed -link[a], colleague link[a]/kind=c, lost_answer, cancel, timer"))
-                .containsSubsequence("timer:", "it has overwritten what the device had at /box/link[name=a]/kind")
+                .containsSubsequence("cancel:", "the device keeps its own value", "timer:", "/box/link[name=a]/kind=c")
                 .endsWith("\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            LEAF              | import, colleague motd=c, unasked motd=u, undo 2                          | motd=c
+            LEAF              | import, colleague motd=c, unasked -motd, restart, correct                 | !motd
+            LEAF              | import, lost_answer, unasked motd=u, colleague motd=c, timer, import      | motd=c
+            LEAF              | import, colleague motd=c, unasked motd=u, change -motd                    | !motd
+            ORDERED_LIST      | import, colleague ^rule[b], unasked rule[u]/action=drop ^rule[u], correct | rule[name=u]
+            LIST              | change port[b]/text=u, colleague port[b]/mtu=1400, undo 1, undo 2         | mtu=1400
+            PRESENCE          | import, change -ntp/peer, colleague ntp/peer=c, unasked -ntp, undo 3      | peer=c
+            PRESENCE          | import, change -ntp/peer, colleague ntp/peer=c, unasked -ntp, correct     | !ntp
+            UNREADABLE_SECRET | import, colleague user[a]/password=c, unasked user[a]/password=u, undo 2  | user
+            """)
+    void colleaguesWorkGoesOnlyWithConsent(Shape shape, String steps, String shown) {
+        String story = story(shape, steps);
+
+        assertThat(story).endsWith("\n");
+        assertThat(story.contains("the change is held back")).as(story).isEqualTo(steps.contains("unasked"));
+        assertThat(story.substring(story.lastIndexOf("device=")).contains(shown.replace("!", "")))
+                .as(story)
+                .isEqualTo(!shown.startsWith("!"));
     }
 
     @Test

@@ -1,5 +1,9 @@
 package dev.trimtab.southbound.check;
 
+import dev.trimtab.core.command.DestructiveEffect;
+import dev.trimtab.core.command.Consent;
+import dev.trimtab.core.command.Lineage;
+import dev.trimtab.southbound.records.LoggedChange;
 import dev.trimtab.southbound.backend.BackendChange;
 import dev.trimtab.southbound.loop.Attempt;
 import dev.trimtab.southbound.loop.Event;
@@ -26,7 +30,18 @@ final class PlannerFaults {
                         "a plan that saves nothing, as if it had not read",
                         Shape.LEAF,
                         "3 an undo does not restore",
-                        plans(PlannerFaults::unsaved)));
+                        plans(PlannerFaults::unsaved)),
+                new PlantedFault(
+                        "a consent that nobody has given",
+                        Shape.LEAF,
+                        "10 a colleague's edit is overwritten without consent",
+                        new Plant() {
+                            @Override
+                            public LoggedChange delivered(LoggedChange change) {
+                                Lineage allowing = change.lineage().with(Consent.of(DestructiveEffect.Kind.OVERWRITE), false);
+                                return new LoggedChange(change.transaction(), change.change().with(allowing));
+                            }
+                        }));
     }
 
     private static Plant plans(UnaryOperator<DeliveryPlan> fault) {

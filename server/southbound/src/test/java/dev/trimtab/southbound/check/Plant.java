@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.check;
 
+import dev.trimtab.southbound.records.LoggedChange;
 import dev.trimtab.southbound.backend.BackendChange;
 import dev.trimtab.southbound.loop.BackendLoop;
 import dev.trimtab.southbound.loop.BackendState;
@@ -24,6 +25,11 @@ public interface Plant {
     /** The past as the planner finds it. */
     default BackendHistory recalled(BackendHistory history) {
         return history;
+    }
+
+    /** A waiting change as delivery finds it. */
+    default LoggedChange delivered(LoggedChange change) {
+        return change;
     }
 
     /** Whether the store keeps a record. */

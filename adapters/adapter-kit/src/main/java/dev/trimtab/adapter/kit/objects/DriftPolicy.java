@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.kit.objects;
 
+import java.util.function.Consumer;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.ChangeInfo;
 import dev.trimtab.adapter.kit.Inspector;
@@ -26,12 +27,15 @@ final class DriftPolicy {
     private final Map<TargetId, ChangeInfo> changes = new ConcurrentHashMap<>();
     private final Map<TargetId, Set<Path>> unrestored = new ConcurrentHashMap<>();
     private final Storage storage;
+    private final Consumer<TargetId> onCorrection;
     private final Set<String> reporting = ConcurrentHashMap.newKeySet();
     private final Set<ObjectKey> requested = ConcurrentHashMap.newKeySet();
     private final Map<ObjectKey, Inspector.Difference> found = new HashMap<>();
     private final Map<TargetId, Set<Inspector.Difference>> corrected = new HashMap<>();
 
-    DriftPolicy(Storage storage) throws IOException {
+    /** @param onCorrection is told when a target gets a correction to take */
+    DriftPolicy(Storage storage, Consumer<TargetId> onCorrection) throws IOException {
+        this.onCorrection = onCorrection;
         this.storage = storage;
         reporting.addAll(storage.read(REPORTS).keySet());
     }
@@ -83,12 +87,19 @@ final class DriftPolicy {
         found.put(key, difference);
     }
 
-    synchronized void noteWritten(TargetId target, ObjectKey key) {
+    void noteWritten(TargetId target, ObjectKey key) {
+        if (addsFirstCorrection(target, key)) {
+            onCorrection.accept(target);
+        }
+    }
+
+    private synchronized boolean addsFirstCorrection(TargetId target, ObjectKey key) {
         requested.remove(key);
         Inspector.Difference difference = found.remove(key);
         if (difference != null && corrected.getOrDefault(target, Set.of()).size() < CORRECTIONS_MAX) {
             corrected.computeIfAbsent(target, _ -> new LinkedHashSet<>()).add(difference);
         }
+        return difference != null && corrected.getOrDefault(target, Set.of()).size() == 1;
     }
 
     synchronized void forget(Collection<ObjectKey> released) {

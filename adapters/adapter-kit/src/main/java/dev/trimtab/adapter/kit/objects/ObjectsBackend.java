@@ -161,7 +161,7 @@ public final class ObjectsBackend implements Backend {
         this.settings = settings;
         this.forgotten = Set.copyOf(forgotten);
         this.ledgers = ledgers;
-        this.drift = new DriftPolicy(storage);
+        this.drift = new DriftPolicy(storage, health::corrected);
         this.recognizer = new Recognizer(client, ledgers, hosts, health, storage, neighbours);
         this.translators = new Translators(translation, ledgers, adapters);
         this.changes = new ChangeApplier(
