@@ -124,9 +124,9 @@ class DeviceImportTest {
         router.southbound.correct(TestServer.ADMIN, ROUTER, false);
         await().until(() -> router.device().at("/net/port[name=new]").isEmpty());
         router.device().reportAlso(PORT + "/vendor", "x");
-        router.delivered(router.server.commit(delete(PORT)));
 
-        assertThat(router.device().configuration()).contains("****", "mgmt").doesNotContain("1500");
+        assertThat(router.result(router.server.commit(delete(PORT))).message()).contains("held back", PORT);
+        assertThat(router.device().configuration()).contains("****", "mgmt", "1500");
     }
 
     @Test

@@ -170,7 +170,7 @@ class NoOverwriteTest {
     @Test
     void resultNamesWhatWasOverwrittenToAReaderOfTheWholeTarget() {
         router.device().configure(MTU, "1400");
-        CommitResult change = router.set(MTU, "9000");
+        CommitResult change = router.overwrite(update(MTU, "9000"));
 
         assertThat(reason(router.service(), change)).isEqualTo(TargetResult.OVERWRITTEN + " at " + MTU);
         assertThat(reason(serviceOfReaderOf("/net/host"), change)).isEqualTo(TargetResult.OVERWRITTEN);

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import static dev.trimtab.southbound.ConfiguredRouter.delete;
 import com.google.common.collect.Maps;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
@@ -118,23 +119,21 @@ class ReadBeforeWriteTest {
     }
 
     @Test
-    void unreadUndoTakesOurValuesAwayAtOnceAndTheirEntryAfterARead() {
+    void unreadUndoDeletesTheEntryThatItsChangeHasCreatedAtOnce() {
         String port = "/net/port[name=new]";
         CommitResult change = router.set(port, "{'mtu':9000}");
         device.conceal();
 
         CommitResult undo = undoWithoutWaiting(change);
 
-        router.awaitState("pending", WAITS);
-        assertThat(device.at(port)).isEqualTo(json("{'net:name':'new'}"));
-        device.reveal();
-        assertThat(router.result(undo).status()).isEqualTo(Status.APPLIED);
+        assertThat(router.result(undo).message()).contains("sent without a read", port);
         assertThat(device.at(port)).isEmpty();
     }
 
     @Test
     void unreadUndoThatCanWriteNothingDoesNotAdviseAnotherUndo() {
-        CommitResult change = router.set("/peer[name=a]", "{'as':1}");
+        router.importAll();
+        CommitResult change = router.delivered(router.server.commit(delete("/net/rule[id=1]")));
         device.conceal();
 
         undoWithoutWaiting(change);
@@ -285,10 +284,11 @@ class ReadBeforeWriteTest {
     @ParameterizedTest
     @ValueSource(strings = {"nothing", "restart", "change", "undo"})
     void restOfAnUnreadUndoKeepsWhatOthersHaveSetSince(String meanwhile) {
-        String port = "/net/port[name=new]";
+        router.importOnly("/net/rule");
+        String rules = device.at("/net/rule");
         CommitResult earlier = router.set(TEXT, "'earlier'");
         CommitResult change =
-                router.delivered(router.server.commit(update(port, "{'mtu':9000}"), update("/net/host", "'new'")));
+                router.delivered(router.server.commit(delete("/net/rule[id=1]"), update("/net/host", "'new'")));
         device.conceal();
         CommitResult undo = undoWithoutWaiting(change);
         router.awaitState("pending", WAITS, "the undo has written the earlier values");
@@ -306,7 +306,7 @@ class ReadBeforeWriteTest {
         device.reveal();
 
         assertThat(router.result(undo).status()).isIn(Status.APPLIED, Status.SUPERSEDED);
-        assertThat(device.at(port)).isEmpty();
+        assertThat(device.at("/net/rule")).isEqualTo(rules);
         assertThat(device.at("/net/host")).isEqualTo("\"theirs\"");
     }
 

@@ -40,8 +40,7 @@ class WholeRulesTest {
 
         router.server.service().rollbacks().rollBack(TestServer.ADMIN, change.index(), "", false);
 
-        router.awaitState("pending", "the undo has written the earlier values");
-        assertThat(device.at(ACL + rule)).isEmpty();
+        await().atMost(Duration.ofSeconds(60)).until(() -> device.at(ACL).isEmpty());
     }
 
     @Test
@@ -85,9 +84,9 @@ class WholeRulesTest {
     }
 
     @Test
-    void deleteOfANumberedRuleWithValuesOfOthersWaitsForItsImport() {
+    void deleteOfANumberedRuleOfOthersWaitsForItsImport() {
+        device.configure(ENTRY, json("{'text':'theirs','verdict':{'forwarding':'pass'}}"));
         router.set(ENTRY, DROP);
-        device.configure(ENTRY + "/text", json("'theirs'"));
 
         CommitResult deletion = router.server.commit(delete(ENTRY));
 

@@ -59,6 +59,7 @@ record KnownDrift(BackendController backend, Drift drift) {
                 .map(Edit::path)
                 .filter(added -> before.model().equals(after.model())
                         && Nodes.isKnown(before.model(), added)
+                        && Nodes.at(before, added).isEmpty()
                         && Nodes.entityAround(before.model(), added)
                                 .filter(entry -> before.read(entry.id()).isPresent() && after.read(entry.id()).isEmpty())
                                 .filter(entry -> goesWhole.test(entry.path()))
