@@ -284,11 +284,12 @@ class ReadBeforeWriteTest {
     @ParameterizedTest
     @ValueSource(strings = {"nothing", "restart", "change", "undo"})
     void restOfAnUnreadUndoKeepsWhatOthersHaveSetSince(String meanwhile) {
-        router.importOnly("/net/rule");
-        String rules = device.at("/net/rule");
+        String gone = PORT + "/mtu";
+        router.set(gone, "9000");
+        device.remove(gone); // only a read can tell the undo whether it is still missing
         CommitResult earlier = router.set(TEXT, "'earlier'");
         CommitResult change =
-                router.delivered(router.server.commit(delete("/net/rule[id=1]"), update("/net/host", "'new'")));
+                router.delivered(router.server.commit(delete(gone), update("/net/host", "'new'")));
         device.conceal();
         CommitResult undo = undoWithoutWaiting(change);
         router.awaitState("pending", WAITS, "the undo has written the earlier values");
@@ -306,7 +307,7 @@ class ReadBeforeWriteTest {
         device.reveal();
 
         assertThat(router.result(undo).status()).isIn(Status.APPLIED, Status.SUPERSEDED);
-        assertThat(device.at("/net/rule")).isEqualTo(rules);
+        assertThat(device.at(gone)).isEmpty();
         assertThat(device.at("/net/host")).isEqualTo("\"theirs\"");
     }
 

@@ -293,15 +293,15 @@ class DeviceArchiveTest {
         LoadedModel model = addLogins("spares");
         run("models", "secrets", "spares", "--secret", "/accounts/user/password");
         try (var box = SimulatedDevice.start(model, 0)) {
-            box.configure("dead", "/", """
+            box.configure("burnt", "/", """
                 {"logins:system": {"ssh": {"port": 22}}, "logins:accounts": {"user": [{"name": "guest"},
                  {"name": "ann", "password": "anns-word"}, {"name": "cy", "password": "$6$salt$cy"}]}}""");
-            read(connect("dead", "spares", "", box.port()));
+            read(connect("burnt", "spares", "", box.port()));
             box.configure("spare", "/system/ssh", "{}");
             read(connect("spare", "spares", "", box.port()));
 
             Program.Outcome outcome = logIn("olga", PASSWORD)
-                    .run("targets", "replace", "dead", "--with", "spare", "--yes", "--allow-effects", "resume", "--wait", "60");
+                    .run("targets", "replace", "burnt", "--with", "spare", "--yes", "--allow-effects", "resume", "--wait", "60");
 
             assertThat(outcome.exit()).as(outcome.text()).isZero();
             assertThat(box.configuration("spare").orElseThrow()).contains("22", "guest").doesNotContain("ann", "cy");

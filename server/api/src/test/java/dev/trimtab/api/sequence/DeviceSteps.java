@@ -43,6 +43,9 @@ final class DeviceSteps implements Steps {
     /** The part of it that nobody has taken over since. */
     private final SetMultimap<TargetId, NodeKey> kept = HashMultimap.create();
 
+    /** The nodes that others have created, and that were not imported since. */
+    private final SetMultimap<TargetId, Path> createdByOthers = HashMultimap.create();
+
     private final Map<NodeKey, String> theirs = new HashMap<>();
     private final Map<TargetId, Seen> seen = new HashMap<>();
 
@@ -65,6 +68,7 @@ final class DeviceSteps implements Steps {
                                 .importing(World.ANN, step.target(), "", List.of(), false, change -> {
                                     world.commit(new Command(World.ANN, change.operations())
                                             .withLineages(change.lineages()));
+                                    createdByOthers.removeAll(step.target());
                                     return change;
                                 }))
                 .draw("import $device", "set $instance $order ; import $device");
@@ -73,7 +77,7 @@ final class DeviceSteps implements Steps {
         verbs.verb("expect-device", this::expect);
     }
 
-    /** Others keep off the leaf-lists of people, and change no intended value: that would be drift. */
+    /** Others keep off the leaf-lists of people, and change no intended value: that would be drift. They add nothing to the server's own entries, whose delete would then need consent. */
     private void console(Step step) {
         Device device = world.device(step.target());
         Instance at = PathResolver.resolve(device.model(), step.path());
@@ -81,13 +85,23 @@ final class DeviceSteps implements Steps {
                 ValueReader.readAnnotated(device.model(), at, step.value()).node();
         Set<NodeKey> added = Values.of(at, node).keySet();
         Map<NodeKey, String> present = Values.of(world.snapshot(step.target()));
-        if (added.stream().noneMatch(ofPeople(step.target()))
+        boolean isInOwnEntry = Sets.difference(added, present.keySet()).stream()
+                .flatMap(one -> Stream.iterate(one.path(), path -> !path.isRoot(), Path::parent))
+                .anyMatch(path -> present.containsKey(NodeKey.of(path))
+                        && Nodes.isEntity(PathResolver.resolve(device.model(), path))
+                        && !createdByOthers.containsEntry(step.target(), path));
+        if (!isInOwnEntry
+                && added.stream().noneMatch(ofPeople(step.target()))
                 && added.stream().noneMatch(one -> hasOtherCase(device.model(), one, present.keySet()))
                 && Maps.difference(present, Values.of(at, node))
                         .entriesDiffering()
                         .isEmpty()) {
             Set<NodeKey> intended = present.keySet();
             device.add(at, node);
+            Sets.difference(added, intended).stream()
+                    .flatMap(one -> Stream.iterate(one.path(), path -> !path.isRoot(), Path::parent))
+                    .filter(path -> !present.containsKey(NodeKey.of(path)))
+                    .forEach(path -> createdByOthers.put(step.target(), path));
             theirs.putAll(Values.of(at, node));
             foreign.putAll(step.target(), Sets.difference(added, intended));
             kept.putAll(step.target(), Sets.difference(added, intended));
