@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.driver;
 
+import dev.trimtab.southbound.backend.Advice;
 import java.util.function.BooleanSupplier;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.DestructiveEffect.Kind;
@@ -69,10 +70,10 @@ final class ConsentGate {
 
     /** The reason names both remedies: an undo, or a correction with consent. */
     static BackendRefusedException refusal(List<DestructiveEffect> lacking, String more) {
-        return new BackendRefusedException("the change is held back, because nobody has allowed its effects" + more + ". "
+        return BackendRefusedException.advising("the change is held back, because nobody has allowed its effects" + more + ". "
                 + ConsentRequiredException.summary(lacking)
                 + ". Undo the change, or accept the effects: trimtab drift "
-                + lacking.getFirst().target() + " --correct --" + Consent.OPTION + " " + Consent.to(lacking));
+                + lacking.getFirst().target() + " --correct --" + Consent.OPTION + " " + Consent.to(lacking), Advice.UNDO, Advice.CORRECT).holdingBack(lacking);
     }
 
     /** Notes that the adapter has accepted a configuration, so nothing of it is held back any more. */

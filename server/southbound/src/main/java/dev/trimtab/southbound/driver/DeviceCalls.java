@@ -2,6 +2,8 @@ package dev.trimtab.southbound.driver;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.trimtab.core.command.DestructiveEffect;
+import dev.trimtab.southbound.plan.HeldBack;
 import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.schema.LoadedModel;
@@ -286,8 +288,15 @@ public record DeviceCalls(DeliveryState state, ChangeSender sender, long term) {
     public Attempt plan(Command.MakePlan command, List<LoggedChange> changes, Attempt.@Nullable Timer timer)
             throws BackendRefusedException, BackendUnavailableException {
         Goal goal = command.goal();
+        List<DestructiveEffect> lacking = new DeviceGate(state, sender.backend()).lacking(goal.to(), changes);
+        if (!lacking.isEmpty()) {
+            throw ConsentGate.refusal(lacking, "");
+        }
         DeliveryPlan plan = planner().plan(goal, changes, state.claimsOn(goal.to()), command.writesOldValues());
         boolean isAtDevice = timer != null && timer.isRunning();
+        if (!isAtDevice) {
+            new HeldBack(state, goal, plan).require();
+        }
         if (timer != null
                 && isAtDevice
                 && (goal.waiting().whole() || !plan.corrected().isEmpty())) {

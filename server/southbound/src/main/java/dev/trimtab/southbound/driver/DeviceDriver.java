@@ -72,8 +72,8 @@ public final class DeviceDriver implements Driver {
     /** The session in which the device's identity was last checked. */
     private long greeted;
 
-    /** Whether the last goal has lacked consent. Its parts must not be sent one by one then. */
-    private boolean isHeldBack;
+    /** The effects for which the last plan was held back. */
+    private volatile List<DestructiveEffect> heldBack = List.of();
 
     DeviceDriver(Drivers.Parts parts, SetAside setAside, StartupSaver saver) {
         this.parts = parts;
@@ -247,14 +247,22 @@ public final class DeviceDriver implements Driver {
     @Override
     public Attempt plan(Command.MakePlan command) throws BackendRefusedException, BackendUnavailableException {
         Goal goal = command.goal();
-        DeliveryState state = context.state(goal.now());
-        List<LoggedChange> changes = goal.changes(context);
-        List<DestructiveEffect> lacking = new DeviceGate(state, backend).lacking(goal.to(), changes);
-        isHeldBack = !lacking.isEmpty();
-        if (isHeldBack) {
-            throw ConsentGate.refusal(lacking, "");
+        try {
+            Attempt attempt = calls(context.state(goal.now())).plan(command, goal.changes(context), timer(goal));
+            heldBack = List.of();
+            return attempt;
+        } catch (BackendRefusedException e) {
+            heldBack = e.heldBack();
+            throw e;
         }
-        return calls(state).plan(command, changes, timer(goal));
+    }
+
+    /** Returns the effects for which the device does not get its changes. Any thread may call it. Blocks. */
+    List<DestructiveEffect> heldBack(TargetSnapshot present, List<LoggedChange> waiting) throws BackendUnavailableException {
+        return Stream.concat(
+                        new DeviceGate(context.state(), backend).lacking(present, waiting).stream(),
+                        heldBack.stream().filter(effect -> effect.kind() == DestructiveEffect.Kind.OVERWRITE))
+                .toList();
     }
 
     @Override
@@ -418,7 +426,8 @@ public final class DeviceDriver implements Driver {
     public boolean isolate(Refusal refusal) {
         Goal goal = refusal.goal();
         try {
-            return !isHeldBack && isFinal(goal) && setAside.refused(goal.to(), goal.steps(), refusal.reason());
+            // The retry of a change that is set aside does not know its consent.
+            return isFinal(goal) && refusal.cause().heldBack().isEmpty() && setAside.refused(goal.to(), goal.steps(), refusal.reason());
         } catch (BackendUnavailableException _) {
             return false; // the refusal stands as a whole until the next try
         }

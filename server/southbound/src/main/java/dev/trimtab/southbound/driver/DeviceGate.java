@@ -35,7 +35,7 @@ record DeviceGate(DeliveryState state, Backend backend) {
                 || changes.stream().flatMap(one -> one.edits().stream()).noneMatch(TargetChange::mayDelete)) {
             return List.of();
         }
-        long accepted = state.records().consents().acceptedUpTo();
+        long accepted = state.records().consents().acceptedUpTo(DestructiveEffect.Kind.DELETE);
         Predicate<LoggedChange> isAllowed = change -> change.transaction() <= accepted
                 || change.needsNoConsent()
                 || change.isImportAt(state.id())

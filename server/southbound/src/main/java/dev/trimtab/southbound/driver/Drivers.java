@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.driver;
 
+import dev.trimtab.core.command.Consent;
 import dev.trimtab.southbound.observe.DeviceLosses;
 import dev.trimtab.southbound.records.LoggedChange;
 import java.util.Map;
@@ -78,7 +79,7 @@ public final class Drivers implements AutoCloseable {
         this.context = parts.context();
         this.backend = parts.backend();
         this.releases = releases;
-        this.archiver = new Archiver(context, backend, archive);
+        this.archiver = new Archiver(context, backend, archive, edits::announce);
         this.savedDescription = new SavedDescription(context, backend, parts.term(), edits);
         this.saver = new StartupSaver(context, backend, parts.term(), edits);
         this.device = new DeviceDriver(parts, setAside, saver);
@@ -165,7 +166,7 @@ public final class Drivers implements AutoCloseable {
         try {
             return isAdapter()
                     ? new ConsentGate(context, backend).lacking(present, waiting)
-                    : new DeviceGate(context.state(), backend).lacking(present, waiting);
+                    : device.heldBack(present, waiting);
         } catch (BackendRefusedException | BackendUnavailableException _) {
             return List.of(); // nothing is accepted then, so delivery goes on holding it back
         }
@@ -176,7 +177,7 @@ public final class Drivers implements AutoCloseable {
         if (isAdapter()) {
             new ConsentGate(context, backend).accept(present, effects);
         } else {
-            context.records().consents().acceptUpTo(present.transaction());
+            context.records().consents().acceptUpTo(present.transaction(), Consent.to(effects));
         }
     }
 

@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Finds the drift that a change of a shared device has to leave as it is, although it writes there. */
+/** Finds the drift that a change has to leave as it is, although it writes there. */
 record KeptDrift(DeliveryState state, Route route, Set<Path> restoredOrders, DeviceReads reads) {
     KeptDrift(DeliveryState state, Restoration restoration, DeviceReads reads) {
         this(state, restoration.route(), restoration.orders().keySet(), reads);
@@ -37,7 +37,7 @@ record KeptDrift(DeliveryState state, Route route, Set<Path> restoredOrders, Dev
         List<Node> kept = new ArrayList<>();
         for (LoggedChange change : changes) {
             kept.removeIf(node -> change.edits().stream().anyMatch(edit -> Nodes.overlap(edit.path(), node.path())));
-            if (change.lineage().is(Lineage.Mark.KEEPS_DRIFT) && !state.policy().isExclusive()) {
+            if (change.lineage().is(Lineage.Mark.KEEPS_DRIFT) && !(state.policy().isExclusive() && state.policy().correctsDrift())) {
                 kept.addAll(atUndo(change));
             }
         }
@@ -83,7 +83,18 @@ record KeptDrift(DeliveryState state, Route route, Set<Path> restoredOrders, Dev
                         && (wasShown
                                 || changed.before().read(at(node.path()).id()).isEmpty())
                         && !ChangedNodes.agree(shown, to, at(node.path())))
+                .flatMap(node -> withItsEntry(node, shown))
+                .distinct()
                 .toList();
+    }
+
+    /** Returns a kept node with all of the entry that the undo would delete around it, since no part of that entry may stay alone. */
+    private Stream<Node> withItsEntry(Node kept, TargetSnapshot shown) {
+        return Stream.iterate(kept.path().parent(), path -> !path.isRoot(), Path::parent)
+                .filter(path -> Nodes.isEntity(at(path)) && Nodes.at(route.to(), path).isEmpty())
+                .reduce((_, outer) -> outer)
+                .map(entry -> new ChangedNodes(Nodes.empty(shown), shown, List.of(entry), _ -> false).values().stream())
+                .orElseGet(() -> Stream.of(kept));
     }
 
     /**

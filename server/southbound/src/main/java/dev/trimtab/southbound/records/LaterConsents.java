@@ -1,5 +1,7 @@
 package dev.trimtab.southbound.records;
 
+import dev.trimtab.core.command.DestructiveEffect;
+import dev.trimtab.core.command.Consent;
 import com.google.common.collect.Iterables;
 import dev.trimtab.core.command.NamedObjects;
 import dev.trimtab.core.log.Table;
@@ -17,18 +19,27 @@ public record LaterConsents(Table<String> table) {
      */
     public record Bound(long transaction, boolean isAcceptance, NamedObjects objects) {}
 
-    /** The transaction up to which a person has accepted what each change does; 0 for none. */
-    public long acceptedUpTo() {
-        return table.get(Table.ONLY).map(Long::parseLong).orElse(0L);
+    /** The transaction up to which a person has accepted a kind of effect at a device; 0 for none. */
+    public long acceptedUpTo(DestructiveEffect.Kind kind) {
+        return transaction(kind.toString());
     }
 
-    public void acceptUpTo(long transaction) {
-        table.put(Table.ONLY, Long.toString(transaction));
+    /** The transaction up to which release 0.9.0 has stored the acceptance of all effects at an adapter, without objects; 0 for none. */
+    public long acceptedUpTo() {
+        return transaction(Table.ONLY);
+    }
+
+    private long transaction(String id) {
+        return table.get(id).map(Long::parseLong).orElse(0L);
+    }
+
+    public void acceptUpTo(long transaction, Consent consent) {
+        consent.words().forEach(kind -> table.put(kind, Long.toString(transaction)));
     }
 
     public List<Bound> all() {
         return table.rows().stream()
-                .filter(row -> !row.id().isEmpty())
+                .filter(row -> row.id().contains("/"))
                 .map(row -> new Bound(transaction(row), row.id().contains("+"), NamedObjects.parse(row.value())))
                 .toList();
     }
@@ -46,7 +57,7 @@ public record LaterConsents(Table<String> table) {
 
     /** Forgets the objects of the changes that the backend has got. */
     public void delivered(long transaction) {
-        table.removeIf(row -> !row.id().isEmpty() && transaction(row) <= transaction);
+        table.removeIf(row -> row.id().contains("/") && transaction(row) <= transaction);
     }
 
     private static long transaction(Table.Row<String> row) {

@@ -1,7 +1,6 @@
 package dev.trimtab.southbound.runner;
 
 import com.google.common.collect.Maps;
-import dev.trimtab.core.port.audit.AuditEvent;
 import dev.trimtab.core.runtime.Pacer;
 import dev.trimtab.core.runtime.controller.Controller;
 import dev.trimtab.core.target.TargetSnapshot;
@@ -16,7 +15,6 @@ import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.backend.LeftBehind;
-import dev.trimtab.southbound.backend.Systems;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.drift.Adoption;
 import dev.trimtab.southbound.drift.Corrections;
@@ -29,13 +27,10 @@ import dev.trimtab.southbound.loop.BackendState;
 import dev.trimtab.southbound.loop.Command;
 import dev.trimtab.southbound.loop.Event;
 import dev.trimtab.southbound.loop.Watch;
-import dev.trimtab.southbound.observe.Correction;
 import dev.trimtab.southbound.observe.Coverage;
 import dev.trimtab.southbound.observe.DeviceReads;
-import dev.trimtab.southbound.observe.HashedLeaves;
 import dev.trimtab.southbound.observe.LastComparison;
 import dev.trimtab.southbound.observe.Observed;
-import dev.trimtab.southbound.observe.ReportedDrift;
 import dev.trimtab.southbound.plan.route.Route;
 import dev.trimtab.southbound.records.BackendContext;
 import java.util.List;
@@ -125,7 +120,7 @@ public final class ComparisonCommands implements Controller {
         drivers.archiver().noteAuthors(runner.state().watch().events().earlier());
         return switch (command) {
             case Command.BeginComparison() -> {
-                auditOwnCorrections();
+                services.corrections().collect(context, backend);
                 drivers.archiver().drop();
                 // A value that a test has left must be neither adopted nor archived.
                 yield new Event.ComparisonBegun(
@@ -144,8 +139,8 @@ public final class ComparisonCommands implements Controller {
             }
             case Command.Adopt adopt -> new Event.Adopted(adopt, adopt(adopt));
             case Command.EndComparison(boolean isAfterRestore, boolean differs) -> {
-                drivers.saver().compared();
                 archive();
+                drivers.saver().compared();
                 yield new Event.ComparisonEnded(
                         isAfterRestore || (differs && drivers.parts().holds().awaitsReview())
                                 ? drivers.revocations(intended()).orElse(List.of())
@@ -267,31 +262,6 @@ public final class ComparisonCommands implements Controller {
                     || !device.has(PathResolver.resolve(given.model(), entry), given)) {
                 context.report().leftBehind(Map.of(), List.of(entry));
             }
-        }
-    }
-
-    /**
-     * Writes an adapter's own corrections to the audit log. It checks its systems more often than the server, and corrects them if the
-     * policy says so.
-     */
-    private void auditOwnCorrections() {
-        Systems systems = backend.systems().orElse(null);
-        TargetSnapshot given = context.sent().confirmed().orElse(null);
-        if (systems != null
-                && given != null
-                && backend.session() != 0
-                && Observed.of(() ->
-                                ReportedDrift.of(context, given, new Systems.Findings(systems.takeCorrections(), "")))
-                        instanceof Observed.Compared done) {
-            services.corrections()
-                    .record(
-                            context.id(),
-                            given.model(),
-                            done.correctable(Correction.FORCED),
-                            null,
-                            new HashedLeaves(
-                                    backend.habits(), context.connection().drift()),
-                            AuditEvent.Outcome.DONE);
         }
     }
 
