@@ -56,7 +56,8 @@ record Commits(TransactionService transactions, ChangeRequests requests, ImportF
                 : result.withEffects(Stream.concat(
                                 result.effects().stream()
                                         .filter(one -> resolved.effects().stream()
-                                                .noneMatch(own -> own.kind() == one.kind() && own.path().equals(one.path()))),
+                                                .noneMatch(own -> own.kind() == one.kind()
+                                                        && own.path().equals(one.path()))),
                                 resolved.effects().stream())
                         .toList());
         return new Answer(change, whole, resolved.remarks(), trial, null, null);

@@ -166,7 +166,8 @@ class DestructiveChangeTest {
 
     @Test
     void effectAtAHiddenPlaceNeedsOnlyTheConsentOfItsOwner() {
-        server.commit(update(TargetId.SYSTEM, "/system/targets/target[name=shop]/allow-hidden-effects", "[\"delete\"]"));
+        server.commit(
+                update(TargetId.SYSTEM, "/system/targets/target[name=shop]/allow-hidden-effects", "[\"delete\"]"));
 
         CommitResult result = server.service().commit(new Command(BLIND, List.of(DELETE_PEN)));
 

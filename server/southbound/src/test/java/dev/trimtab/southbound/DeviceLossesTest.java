@@ -33,7 +33,8 @@ class DeviceLossesTest {
                 .isInstanceOf(ConsentRequiredException.class)
                 .hasMessageContaining("deletes most of the device's configuration: 9 of 12 values (delete)");
 
-        router.delivered(router.server.commitAllowing(Kind.DELETE, delete("/net/rule"), delete("/net/port[name=mgmt]")));
+        router.delivered(
+                router.server.commitAllowing(Kind.DELETE, delete("/net/rule"), delete("/net/port[name=mgmt]")));
         assertThat(router.device().configuration()).doesNotContain("rule", "mgmt");
     }
 
@@ -41,7 +42,8 @@ class DeviceLossesTest {
     void allThatTrimtabManagesMayBeLittleOfTheDevice() {
         router.set("/net/port[name=new]", "{'mtu':1,'text':'a','fixed':'b','enabled':false}");
 
-        assertThat(router.delivered(router.server.commit(delete("/net/port[name=new]"))).effects())
+        assertThat(router.delivered(router.server.commit(delete("/net/port[name=new]")))
+                        .effects())
                 .isEmpty();
         assertThat(router.device().configuration()).doesNotContain("new");
     }

@@ -1,10 +1,10 @@
 package dev.trimtab.adapter.kit;
 
-import java.util.stream.Collectors;
-import java.util.List;
 import dev.trimtab.model.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * What the server says of the change that led to a configuration.
@@ -56,11 +56,12 @@ public record ChangeInfo(
     /** Returns this change with consent to the take-overs among some effects. */
     public ChangeInfo takingOver(List<DestructiveEffect> effects) {
         Set<String> objects = effects.stream()
-                .filter(one -> one.kind() == DestructiveEffect.Kind.TAKE_OVER
-                        || one.kind() == DestructiveEffect.Kind.UNKNOWN)
+                .filter(one ->
+                        one.kind() == DestructiveEffect.Kind.TAKE_OVER || one.kind() == DestructiveEffect.Kind.UNKNOWN)
                 .flatMap(one -> one.objects().stream())
                 .collect(Collectors.toSet());
-        return new ChangeInfo(transaction, isUndo, isUnconfirmed, revision, deleted, reportsDrift, undoesImport, objects);
+        return new ChangeInfo(
+                transaction, isUndo, isUnconfirmed, revision, deleted, reportsDrift, undoesImport, objects);
     }
 
     /** Whether an undo is why the objects of a node have left the configuration, if they have. */

@@ -1,7 +1,7 @@
 package dev.trimtab.adapter.kit;
 
-import java.util.List;
 import dev.trimtab.model.Path;
+import java.util.List;
 
 /**
  * Something that a change does at a system, and that an undo cannot repair. Source: ADR 86.

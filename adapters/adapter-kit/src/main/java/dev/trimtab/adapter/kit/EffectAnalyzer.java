@@ -1,8 +1,8 @@
 package dev.trimtab.adapter.kit;
 
-import java.util.ArrayList;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
+import java.util.ArrayList;
 import java.util.List;
 
 /**

@@ -1,12 +1,9 @@
 package dev.trimtab.adapter.kit;
 
 import com.google.common.base.Ascii;
-import java.util.stream.Collectors;
-import java.util.TreeMap;
-import java.util.stream.Stream;
-import dev.trimtab.model.Path;
 import com.google.protobuf.ByteString;
 import dev.trimtab.codec.SetExtension;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.proto.gnmi.GetResponse;
 import dev.trimtab.proto.v1.EffectsRequest;
@@ -15,7 +12,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.SequencedMap;
+import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
 import org.opendaylight.yangtools.yang.data.tree.api.DataTreeSnapshot;
@@ -57,7 +57,9 @@ final class EffectAnswers {
                 case SCOPE_CORRECTION -> EffectAnalyzer.Scope.CORRECTION;
                 case SCOPE_MIGRATION, UNRECOGNIZED -> EffectAnalyzer.Scope.MIGRATION;
             };
-            add(analyzer.effects(target, configuration(before), configuration(after), request.getUndo(), scope), answer);
+            add(
+                    analyzer.effects(target, configuration(before), configuration(after), request.getUndo(), scope),
+                    answer);
             return response(answer);
         });
     }
@@ -128,7 +130,9 @@ final class EffectAnswers {
     }
 
     private static Stream<String> objects(DestructiveEffect effect) {
-        return effect.objects().isEmpty() ? Stream.of(effect.system() + " " + effect.path()) : effect.objects().stream();
+        return effect.objects().isEmpty()
+                ? Stream.of(effect.system() + " " + effect.path())
+                : effect.objects().stream();
     }
 
     private static Path around(List<DestructiveEffect> effects) {

@@ -33,7 +33,8 @@ record ChangeEffects(TargetId target, Owners owners, List<ObjectChange> changes)
                 .filter(change -> change instanceof ObjectChange.Deleted(WantedObject before, Ownership _)
                         && Open5gsClient.isSubscriber(before)
                         && !relocated.contains(before.key())
-                        && !owners.isOfOthers(target, before.system(), before.key().name()))
+                        && !owners.isOfOthers(
+                                target, before.system(), before.key().name()))
                 .map(ObjectChange.Deleted.class::cast)
                 .toList();
     }

@@ -186,9 +186,11 @@ public record Candidate(
         parts.forEach((target, part) -> changes.put(
                 target,
                 part.change()
-                        .with(examined.containsKey(target)
-                                ? examined.get(target)
-                                : command.lineageAt(target).with(command.terms().consent(), false))));
+                        .with(
+                                examined.containsKey(target)
+                                        ? examined.get(target)
+                                        : command.lineageAt(target)
+                                                .with(command.terms().consent(), false))));
         return changes;
     }
 

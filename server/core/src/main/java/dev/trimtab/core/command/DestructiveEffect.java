@@ -1,8 +1,8 @@
 package dev.trimtab.core.command;
 
-import java.util.List;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
+import java.util.List;
 import java.util.Locale;
 
 /**

@@ -24,7 +24,12 @@ import org.jspecify.annotations.Nullable;
  * @param named the objects of those effects; none if they were not known at its commit, or if it has no effects at an adapter
  */
 public record Lineage(
-        @Nullable Undo undo, @Nullable String importedFrom, Set<Mark> marks, Set<Path> merged, Consent consent, NamedObjects named) {
+        @Nullable Undo undo,
+        @Nullable String importedFrom,
+        Set<Mark> marks,
+        Set<Path> merged,
+        Consent consent,
+        NamedObjects named) {
     public static final Lineage NONE = of(null, null);
     public static final Lineage UNDO = of(new Undo(Revision.NONE, null), null);
 

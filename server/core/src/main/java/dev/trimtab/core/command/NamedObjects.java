@@ -67,7 +67,9 @@ public record NamedObjects(Set<String> digests) {
 
     /** Reads the stored form. */
     public static NamedObjects parse(String text) {
-        return text.isEmpty() ? NONE : new NamedObjects(Set.copyOf(Splitter.on(',').splitToList(text)));
+        return text.isEmpty()
+                ? NONE
+                : new NamedObjects(Set.copyOf(Splitter.on(',').splitToList(text)));
     }
 
     /** The stored form. */

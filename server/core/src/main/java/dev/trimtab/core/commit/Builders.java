@@ -1,7 +1,5 @@
 package dev.trimtab.core.commit;
 
-import dev.trimtab.core.command.Lineage;
-import java.util.Map;
 import dev.trimtab.core.admission.AdmissionChain;
 import dev.trimtab.core.candidate.Attempt;
 import dev.trimtab.core.candidate.Candidate;
@@ -11,6 +9,7 @@ import dev.trimtab.core.candidate.PendingCommand;
 import dev.trimtab.core.candidate.UnansweredException;
 import dev.trimtab.core.candidate.WorkingTrees;
 import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.Objection;
 import dev.trimtab.core.command.RecordChangedException;
 import dev.trimtab.engine.failure.Failure;
@@ -18,6 +17,7 @@ import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.TargetId;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -65,7 +65,8 @@ final class Builders {
             boolean onlySupersedes = !candidate.changesAnything()
                     && decision.records().stream().anyMatch(one -> one.value().isPresent());
             if (!pending.command().dryRun() && (candidate.changesAnything() || onlySupersedes)) {
-                Optional<Map<TargetId, Lineage>> examined = pending.examination().admit(candidate, decision.source());
+                Optional<Map<TargetId, Lineage>> examined =
+                        pending.examination().admit(candidate, decision.source());
                 if (examined.isEmpty()) {
                     pending.result().complete(new Attempt.Unexamined());
                     return Optional.empty();

@@ -1,12 +1,11 @@
 package dev.trimtab.core.commit;
 
-import dev.trimtab.core.command.Lineage;
-import java.util.Map;
 import dev.trimtab.core.candidate.Attempt;
 import dev.trimtab.core.candidate.Candidate;
 import dev.trimtab.core.candidate.PendingCommand;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.RecordChangedException;
 import dev.trimtab.core.log.Append;
 import dev.trimtab.core.log.Base;
@@ -19,6 +18,7 @@ import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.TargetId;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 

@@ -226,12 +226,7 @@ public final class ConfirmedCommits {
         own(id, transaction).ifPresent(stored -> {
             boolean isLate = stored.commit().failed() == null && isOverdue(stored);
             try {
-                undo(
-                        stored,
-                        Source.EXPIRY,
-                        TIMER,
-                        why,
-                        isUndone.or(_ -> isLate));
+                undo(stored, Source.EXPIRY, TIMER, why, isUndone.or(_ -> isLate));
             } catch (RecordChangedException _) {
                 settle(id, transaction, why, isUndone);
             }
@@ -550,12 +545,7 @@ public final class ConfirmedCommits {
         return undo(stored, source, by, why, _ -> true);
     }
 
-    private CommitResult undo(
-            Stored stored,
-            Source source,
-            Principal by,
-            String why,
-            Predicate<TargetId> isUndone) {
+    private CommitResult undo(Stored stored, Source source, Principal by, String why, Predicate<TargetId> isUndone) {
         List<RecordChange> removal = stored.removal(store);
         Transaction transaction = stored.commit()
                 .transaction(store)
@@ -576,7 +566,8 @@ public final class ConfirmedCommits {
             String comment = "transaction " + transaction.index() + " " + why;
             Command command = rollback.command(RollbackCommand.automatic(source, by, transaction.index(), comment));
             CommitResult result = transactions.commitUndo(
-                    command.withLineages(Map.copyOf(Maps.transformValues(command.lineages(), one -> one.keepingDrift(source))))
+                    command.withLineages(Map.copyOf(
+                                    Maps.transformValues(command.lineages(), one -> one.keepingDrift(source))))
                             .with(removal),
                     index -> recentIds.add(
                             index, stored.commit().id(), stored.commit().locked()));

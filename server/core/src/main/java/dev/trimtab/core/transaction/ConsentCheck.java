@@ -1,21 +1,21 @@
 package dev.trimtab.core.transaction;
 
-import dev.trimtab.engine.tree.Edit;
-import dev.trimtab.core.command.NamedObjects;
-import dev.trimtab.core.command.Consent;
-import dev.trimtab.core.command.Lineage;
-import dev.trimtab.core.authz.Check;
-import dev.trimtab.core.authz.Source;
-import java.util.HashMap;
-import com.google.common.collect.Multimaps;
 import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.Maps;
+import com.google.common.collect.Multimaps;
+import dev.trimtab.core.authz.Check;
+import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.candidate.Candidate;
 import dev.trimtab.core.candidate.Examination;
 import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.Consent;
 import dev.trimtab.core.command.DestructiveEffect;
+import dev.trimtab.core.command.Lineage;
+import dev.trimtab.core.command.NamedObjects;
 import dev.trimtab.core.log.Base;
+import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.TargetId;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -65,7 +65,8 @@ final class ConsentCheck implements Examination {
             if (!source.mustPass(Check.EFFECTS) || effects.onlySuspends(command, part)) {
                 Lineage own = command.lineageAt(target);
                 if (isDelivered && own.importedFrom() == null) {
-                    lineages.put(target, own.with(command.terms().consent(), false).with(Lineage.Mark.EXEMPT, true));
+                    lineages.put(
+                            target, own.with(command.terms().consent(), false).with(Lineage.Mark.EXEMPT, true));
                 }
                 continue;
             }
@@ -77,11 +78,17 @@ final class ConsentCheck implements Examination {
             // Asking again after each concurrent commit could go on for ever, so delivery asks instead.
             boolean isOpen = needsBackends
                     ? !isExamined || (known != null && known.isUnknownAt(target))
-                    : effects.hasUnknownBackend(target) || (isDelivered && part.migrated().isPresent());
-            if (!target.equals(TargetId.SYSTEM) && (isOpen || needsBackends || !command.terms().consent().isNone())) {
+                    : effects.hasUnknownBackend(target)
+                            || (isDelivered && part.migrated().isPresent());
+            if (!target.equals(TargetId.SYSTEM)
+                    && (isOpen || needsBackends || !command.terms().consent().isNone())) {
                 lineages.put(
                         target,
-                        bound(candidate, part, known != null && isExamined && !isOpen ? known.at(target) : List.of(), isOpen));
+                        bound(
+                                candidate,
+                                part,
+                                known != null && isExamined && !isOpen ? known.at(target) : List.of(),
+                                isOpen));
             }
         }
         return Optional.of(lineages);
@@ -90,7 +97,8 @@ final class ConsentCheck implements Examination {
     private boolean lacksConsentOfFeatures(Candidate.Part part) {
         List<DestructiveEffect> own = effects.ofFeatures(command, part);
         return !command.terms().consent().lackingFor(own).isEmpty()
-                || (!own.isEmpty() && !owners.reads(command.principal(), part.tree().target(), part.edits()));
+                || (!own.isEmpty()
+                        && !owners.reads(command.principal(), part.tree().target(), part.edits()));
     }
 
     /** Returns the lineage of a part, with the consent that counts there. It is bound to the objects of the part's effects. */
@@ -100,7 +108,8 @@ final class ConsentCheck implements Examination {
         if (!own.isEmpty()) {
             consent = consent.and(Consent.to(own)); // each has been accepted, by the author or by its owner
         } else if ((isOpen || !consent.isNone()) && !owners.reads(command.principal(), target, part.edits())) {
-            consent = owners.ofOwners(command.principal(), Maps.transformValues(candidate.parts(), Candidate.Part::change));
+            consent = owners.ofOwners(
+                    command.principal(), Maps.transformValues(candidate.parts(), Candidate.Part::change));
         }
         boolean isEntitled = consent.allows(DestructiveEffect.Kind.TAKE_OVER)
                 && owners.mayTakeOver(

@@ -12,8 +12,8 @@ import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.DestructiveEffect.Kind;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.feed.SystemSection;
-import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.feed.Targets;
+import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.target.catalog.TargetCatalog;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
@@ -121,7 +121,8 @@ record EffectOwners(
                 .orElse(null);
         return new BlockedException(
                 Check.EFFECTS,
-                new Failure.FailedPrecondition("nothing is changed, because the change of " + (own == null ? known : own)
+                new Failure.FailedPrecondition("nothing is changed, because the change of "
+                        + (own == null ? known : own)
                         + " " + HIDDEN.formatted(effect.kind()) + ". Ask an administrator to make the change"
                         + (own == null
                                 ? ""

@@ -1,6 +1,5 @@
 package dev.trimtab.core.transaction;
 
-import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.candidate.Answers;
@@ -14,6 +13,7 @@ import dev.trimtab.core.command.Notices;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.Preview;
 import dev.trimtab.core.command.TargetChange;
+import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.TargetId;
@@ -82,10 +82,11 @@ public final class PreviewService {
     /** The destructive effects of a valid preview, as far as a principal may know them. Asks the adapters. */
     public List<DestructiveEffect> effects(Principal principal, Preview preview) {
         return owners.seenBy(
-                principal,
-                Stream.concat(effects.of(preview).stream(), copies.of(principal, preview))
-                        .toList(),
-                preview.changes()).listed();
+                        principal,
+                        Stream.concat(effects.of(preview).stream(), copies.of(principal, preview))
+                                .toList(),
+                        preview.changes())
+                .listed();
     }
 
     /** Returns the effects of somebody else's difference, which the principal has to judge and may not be allowed to make. */
@@ -96,7 +97,8 @@ public final class PreviewService {
     /** The effects that the changes of a dry run have in addition, if they are to be timed or verified. Asks the devices. */
     public List<DestructiveEffect> ofPromisedUndo(
             Principal principal, Map<TargetId, TargetChange> changes, UnaryOperator<Lineage> promise) {
-        return owners.seenBy(principal, effects.ofPromisedUndo(changes, promise), changes).listed();
+        return owners.seenBy(principal, effects.ofPromisedUndo(changes, promise), changes)
+                .listed();
     }
 
     /** Returns the effects at a target's backends of going from one configuration to another, neither of which is committed. */
@@ -104,7 +106,8 @@ public final class PreviewService {
         EffectSource backends = effects.source();
         return backends == null
                 ? List.of()
-                : owners.seenBy(principal, backends.ofChange(before, after, Lineage.NONE), Map.of()).listed();
+                : owners.seenBy(principal, backends.ofChange(before, after, Lineage.NONE), Map.of())
+                        .listed();
     }
 
     /** The notices of somebody else's difference, as a dry run would give them to the principal. */

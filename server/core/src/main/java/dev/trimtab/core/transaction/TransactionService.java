@@ -2,8 +2,6 @@ package dev.trimtab.core.transaction;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.trimtab.core.command.Notices;
-import java.util.ArrayList;
 import com.google.common.collect.Maps;
 import dev.trimtab.core.admission.AdmissionChain;
 import dev.trimtab.core.authz.Authorizer;
@@ -27,6 +25,7 @@ import dev.trimtab.core.command.Consent;
 import dev.trimtab.core.command.ConsentRequiredException;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.IdempotencyKey;
+import dev.trimtab.core.command.Notices;
 import dev.trimtab.core.command.Objection;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.QuotedKeys;
@@ -55,6 +54,7 @@ import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import java.io.IOException;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -147,8 +147,12 @@ public final class TransactionService implements AutoCloseable {
         this.arbitration = new ClientArbitration(store, targets, earlierTargets, authorizer, committer.admission());
         this.earlierCopies = new EarlierCopies(models, targets, committer.admission(), authorizer);
         this.effects = new DestructiveEffects(targets, authorizer, committer.admission(), earlierCopies);
-        this.owners = new EffectOwners(effects, targets, authorizer, new SystemSection<>(
-                models.system().model(), "consents", StandingConsents.class, StandingConsents::byUser));
+        this.owners = new EffectOwners(
+                effects,
+                targets,
+                authorizer,
+                new SystemSection<>(
+                        models.system().model(), "consents", StandingConsents.class, StandingConsents::byUser));
         this.overwrites = new OverwriteCheck(targets, effects);
         this.notices = new ChangeNotices(targets, committer.admission(), effects, authorizer);
 
@@ -390,7 +394,8 @@ public final class TransactionService implements AutoCloseable {
 
     /** Commits steps that the server has decoded itself. */
     CommitResult commitDecoded(Command command, Map<TargetId, PendingCommand.DecodedSteps> decoded) {
-        CommitResult result = carryOut(command, decoded, IdempotencyKey.NONE, () -> false, new Stopwatch()).result();
+        CommitResult result = carryOut(command, decoded, IdempotencyKey.NONE, () -> false, new Stopwatch())
+                .result();
         audit.done(command, AuditEvent.Action.CHANGE, result);
         return result;
     }

@@ -204,16 +204,15 @@ final class ModelAssembly {
         for (Copy copy : copiesOf(features.module()).stream().limit(1).toList()) {
             List<String> told = device.features().get(features.module());
             if (told == null) {
-                throw new IOException("the device does not show its features at " + features.path()
-                        + ", so its model cannot be built. Let the login read that path, or add the model yourself and name it with --model");
+                throw new IOException(
+                        "the device does not show its features at " + features.path()
+                                + ", so its model cannot be built. Let the login read that path, or add the model yourself and name it with --model");
             }
             ArrayNode enabled = model.withArrayProperty("features")
                     .addObject()
                     .put("module", features.module())
                     .putArray("enabled");
-            copy.links().features().stream()
-                    .filter(told::contains)
-                    .forEach(enabled::add);
+            copy.links().features().stream().filter(told::contains).forEach(enabled::add);
         }
     }
 

@@ -1,8 +1,8 @@
 package dev.trimtab.southbound.backend;
 
-import dev.trimtab.core.log.BackendId;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.core.command.DestructiveEffect;
+import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.port.action.ActionCall;
 import dev.trimtab.core.read.FetchedState;
 import dev.trimtab.core.target.Setting;

@@ -265,7 +265,8 @@ final class AdapterDriver implements Driver, AutoCloseable {
         }
     }
 
-    private DeliveryPlan plan(Goal goal, List<String> takesOver) throws BackendRefusedException, BackendUnavailableException {
+    private DeliveryPlan plan(Goal goal, List<String> takesOver)
+            throws BackendRefusedException, BackendUnavailableException {
         // An adapter inside the server keeps no configuration from one session to the next.
         Route route = Route.of(
                 goal,
@@ -280,7 +281,10 @@ final class AdapterDriver implements Driver, AutoCloseable {
                                 new PlanOptions(goal.waiting().whole()),
                                 new DeviceReads(context.id(), backend));
         BackendChange change = sequence.attributed(plan.change(), goal);
-        return plan.with(backend.features().hasPreview() ? change.with(gate.marks(goal).takingOver(takesOver)) : change)
+        return plan.with(
+                        backend.features().hasPreview()
+                                ? change.with(gate.marks(goal).takingOver(takesOver))
+                                : change)
                 .correcting(drift(goal), false);
     }
 

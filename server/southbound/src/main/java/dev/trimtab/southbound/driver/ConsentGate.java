@@ -1,16 +1,15 @@
 package dev.trimtab.southbound.driver;
 
-import dev.trimtab.southbound.backend.Advice;
-import java.util.function.BooleanSupplier;
-import dev.trimtab.core.command.DestructiveEffect;
-import dev.trimtab.core.command.DestructiveEffect.Kind;
 import dev.trimtab.core.command.Consent;
 import dev.trimtab.core.command.ConsentRequiredException;
+import dev.trimtab.core.command.DestructiveEffect;
+import dev.trimtab.core.command.DestructiveEffect.Kind;
 import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.NamedObjects;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.southbound.backend.Advice;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
@@ -24,6 +23,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /** Keeps an effect of the whole waiting difference from an adapter, unless a stored consent names its objects. Not thread-safe. Source: ADR 239. */
 final class ConsentGate {
@@ -47,13 +47,13 @@ final class ConsentGate {
     }
 
     /** Returns the objects that a goal may take over. It refuses a goal with an effect that nobody has allowed, and sends only its suspensions. */
-    List<String> require(Goal goal, BooleanSupplier sendsSuspensions) throws BackendRefusedException, BackendUnavailableException {
+    List<String> require(Goal goal, BooleanSupplier sendsSuspensions)
+            throws BackendRefusedException, BackendUnavailableException {
         if (!backend.features().hasEffects()) {
             return List.of();
         }
         TargetSnapshot next = goal.to();
-        boolean isAccepted =
-                context.records().consents().all().stream().anyMatch(LaterConsents.Bound::isAcceptance);
+        boolean isAccepted = context.records().consents().all().stream().anyMatch(LaterConsents.Bound::isAcceptance);
         Verdict verdict = judge(next, goal.changes(context), isAccepted);
         if (verdict.lacking().isEmpty()) {
             return verdict.takesOver();
@@ -70,10 +70,15 @@ final class ConsentGate {
 
     /** The reason names both remedies: an undo, or a correction with consent. */
     static BackendRefusedException refusal(List<DestructiveEffect> lacking, String more) {
-        return BackendRefusedException.advising("the change is held back, because nobody has allowed its effects" + more + ". "
-                + ConsentRequiredException.summary(lacking)
-                + ". Undo the change, or accept the effects: trimtab drift "
-                + lacking.getFirst().target() + " --correct --" + Consent.OPTION + " " + Consent.to(lacking), Advice.UNDO, Advice.CORRECT).holdingBack(lacking);
+        return BackendRefusedException.advising(
+                        "the change is held back, because nobody has allowed its effects" + more + ". "
+                                + ConsentRequiredException.summary(lacking)
+                                + ". Undo the change, or accept the effects: trimtab drift "
+                                + lacking.getFirst().target() + " --correct --" + Consent.OPTION + " "
+                                + Consent.to(lacking),
+                        Advice.UNDO,
+                        Advice.CORRECT)
+                .holdingBack(lacking);
     }
 
     /** Notes that the adapter has accepted a configuration, so nothing of it is held back any more. */
@@ -132,7 +137,9 @@ final class ConsentGate {
     private boolean isDecided(WaitingConsents consents) {
         TargetSnapshot next = consents.next();
         TargetSnapshot confirmed = context.sent().confirmed().orElse(null);
-        if (confirmed == null || !confirmed.model().equals(next.model()) || consents.changes().size() > 1) {
+        if (confirmed == null
+                || !confirmed.model().equals(next.model())
+                || consents.changes().size() > 1) {
             return false;
         }
         return consents.changes().stream()
@@ -152,7 +159,8 @@ final class ConsentGate {
                 confirmed.model().equals(next.model())
                         ? consents.effects(
                                 confirmed, next, isUndo, isWhole ? Backend.Scope.CORRECTION : Backend.Scope.CHANGE)
-                        : consents.effects(consents.asOf(0, consents.changes()), next, isUndo, Backend.Scope.MIGRATION));
+                        : consents.effects(
+                                consents.asOf(0, consents.changes()), next, isUndo, Backend.Scope.MIGRATION));
         TargetSnapshot tried = context.sent().unconfirmed().reversed().stream()
                 .filter(one -> one.revision().compareTo(next.revision()) < 0)
                 .findFirst()

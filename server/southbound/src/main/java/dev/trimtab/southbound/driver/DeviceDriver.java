@@ -258,7 +258,8 @@ public final class DeviceDriver implements Driver {
     }
 
     /** Returns the effects for which the device does not get its changes. Any thread may call it. Blocks. */
-    List<DestructiveEffect> heldBack(TargetSnapshot present, List<LoggedChange> waiting) throws BackendUnavailableException {
+    List<DestructiveEffect> heldBack(TargetSnapshot present, List<LoggedChange> waiting)
+            throws BackendUnavailableException {
         return Stream.concat(
                         new DeviceGate(context.state(), backend).lacking(present, waiting).stream(),
                         heldBack.stream().filter(effect -> effect.kind() == DestructiveEffect.Kind.OVERWRITE))
@@ -427,7 +428,9 @@ public final class DeviceDriver implements Driver {
         Goal goal = refusal.goal();
         try {
             // The retry of a change that is set aside does not know its consent.
-            return isFinal(goal) && refusal.cause().heldBack().isEmpty() && setAside.refused(goal.to(), goal.steps(), refusal.reason());
+            return isFinal(goal)
+                    && refusal.cause().heldBack().isEmpty()
+                    && setAside.refused(goal.to(), goal.steps(), refusal.reason());
         } catch (BackendUnavailableException _) {
             return false; // the refusal stands as a whole until the next try
         }

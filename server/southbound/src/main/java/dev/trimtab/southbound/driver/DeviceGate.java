@@ -10,9 +10,9 @@ import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.observe.DeviceLosses;
 import dev.trimtab.southbound.observe.DeviceReads;
-import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.records.DeliveryState;
 import dev.trimtab.southbound.records.LoggedChange;
 import java.util.ArrayList;
@@ -28,7 +28,8 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
  */
 record DeviceGate(DeliveryState state, Backend backend) {
     /** Returns the effects of the whole waiting difference that nobody has allowed. Blocks. */
-    List<DestructiveEffect> lacking(TargetSnapshot next, List<LoggedChange> changes) throws BackendUnavailableException {
+    List<DestructiveEffect> lacking(TargetSnapshot next, List<LoggedChange> changes)
+            throws BackendUnavailableException {
         TargetSnapshot confirmed = state.sent().confirmed().orElse(null);
         if (confirmed == null
                 || (changes.size() == 1 && isExamined(changes.getFirst()))
@@ -59,13 +60,17 @@ record DeviceGate(DeliveryState state, Backend backend) {
 
     /** Returns what the changes delete, but for those that are left out. Each migration begins a part with paths of its own. */
     private static DeviceLosses losses(
-            TargetSnapshot confirmed, TargetSnapshot next, List<LoggedChange> changes, Predicate<LoggedChange> isLeftOut) {
+            TargetSnapshot confirmed,
+            TargetSnapshot next,
+            List<LoggedChange> changes,
+            Predicate<LoggedChange> isLeftOut) {
         Set<Path> leftOut = new HashSet<>();
         List<Path> places = new ArrayList<>();
         var later = new DeviceLosses(confirmed, 0, List.of());
         for (int i = changes.size() - 1; i >= 0; i--) {
             LoggedChange change = changes.get(i);
-            if (change.change().migrated().isPresent() && change.change().model().equals(next.model().id())) {
+            if (change.change().migrated().isPresent()
+                    && change.change().model().equals(next.model().id())) {
                 TargetSnapshot migrated = next;
                 for (LoggedChange since : changes.subList(i + 1, changes.size()).reversed()) {
                     migrated = since.change().migrated().isEmpty() ? since.before(migrated) : migrated;
@@ -99,7 +104,8 @@ record DeviceGate(DeliveryState state, Backend backend) {
         losses.accounts()
                 .forEach(account -> effects.add(effect(
                         account,
-                        "deletes the account " + SecretKeys.masked(before.model().root(), account))));
+                        "deletes the account "
+                                + SecretKeys.masked(before.model().root(), account))));
         return effects;
     }
 

@@ -1,10 +1,7 @@
 package dev.trimtab.southbound.driver;
 
-import dev.trimtab.core.command.Consent;
-import dev.trimtab.southbound.observe.DeviceLosses;
-import dev.trimtab.southbound.records.LoggedChange;
-import java.util.Map;
 import dev.trimtab.connections.proxy.Neighbours;
+import dev.trimtab.core.command.Consent;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.TargetChange;
@@ -25,12 +22,15 @@ import dev.trimtab.southbound.hold.Hold;
 import dev.trimtab.southbound.hold.Holds;
 import dev.trimtab.southbound.loop.Traits;
 import dev.trimtab.southbound.observe.DeviceAccounts;
+import dev.trimtab.southbound.observe.DeviceLosses;
 import dev.trimtab.southbound.observe.Revocation;
 import dev.trimtab.southbound.plan.DeliveryPlan;
 import dev.trimtab.southbound.records.BackendContext;
+import dev.trimtab.southbound.records.LoggedChange;
 import dev.trimtab.southbound.state.Observation;
 import dev.trimtab.southbound.state.SystemsBehind;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 

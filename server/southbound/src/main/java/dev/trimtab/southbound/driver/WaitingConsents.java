@@ -119,7 +119,8 @@ record WaitingConsents(BackendContext context, Backend backend, TargetSnapshot n
         Consent consent = consent(change);
         boolean isUndo = change.lineage().isUndo();
         if (change.change().migrated().isPresent() && !isFirst()) {
-            // Only the adapter's own records show what a migration deletes, and they do not tell it from earlier changes.
+            // Only the adapter's own records show what a migration deletes, and they do not tell it from earlier
+            // changes.
             return change.transaction() == changes.getFirst().transaction()
                     ? NamedObjects.of(consent, effects(after, after, isUndo, Backend.Scope.MIGRATION))
                     : NamedObjects.NONE;
@@ -151,7 +152,8 @@ record WaitingConsents(BackendContext context, Backend backend, TargetSnapshot n
                 : List.of();
         return !since.isEmpty()
                         && since.getFirst().revision().equals(undone)
-                        && since.stream().allMatch(one -> one.change().migrated().isEmpty())
+                        && since.stream()
+                                .allMatch(one -> one.change().migrated().isEmpty())
                 ? since
                 : List.of();
     }
@@ -176,7 +178,8 @@ record WaitingConsents(BackendContext context, Backend backend, TargetSnapshot n
     TargetSnapshot asOf(long transaction, List<LoggedChange> leadingToNext) {
         TargetSnapshot then = next;
         for (LoggedChange change : leadingToNext.reversed()) {
-            if (change.transaction() <= transaction || change.change().migrated().isPresent()) {
+            if (change.transaction() <= transaction
+                    || change.change().migrated().isPresent()) {
                 break;
             }
             then = change.before(then);

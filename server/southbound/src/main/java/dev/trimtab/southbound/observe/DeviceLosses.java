@@ -3,8 +3,8 @@ package dev.trimtab.southbound.observe;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.schema.Match;
 import dev.trimtab.model.Path;
-import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.diff.ChangedPaths;
+import dev.trimtab.southbound.diff.Nodes;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -31,7 +31,8 @@ public record DeviceLosses(TargetSnapshot before, long values, List<Path> accoun
         gone.forEach(node -> findAccounts(before, node, accounts));
         if (!gone.stream().allMatch(node -> Nodes.isValue(node.instance().schema()))) {
             DeviceAccounts.of(before).stream()
-                    .filter(account -> gone.stream().anyMatch(node -> node.instance().path().contains(account.path())))
+                    .filter(account -> gone.stream()
+                            .anyMatch(node -> node.instance().path().contains(account.path())))
                     .forEach(account -> accounts.add(account.path()));
         }
         return new DeviceLosses(
@@ -80,7 +81,9 @@ public record DeviceLosses(TargetSnapshot before, long values, List<Path> accoun
 
     /** Counts down from a number for each value, and stops at zero. */
     private static long left(NormalizedNode node, long number) {
-        if (!(node instanceof NormalizedNodeContainer<?> parent) || node instanceof LeafSetNode<?> || parent.isEmpty()) {
+        if (!(node instanceof NormalizedNodeContainer<?> parent)
+                || node instanceof LeafSetNode<?>
+                || parent.isEmpty()) {
             return number - 1;
         }
         long rest = number;

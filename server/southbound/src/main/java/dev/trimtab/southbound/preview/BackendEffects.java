@@ -1,8 +1,6 @@
 package dev.trimtab.southbound.preview;
 
 import com.google.common.collect.Streams;
-import dev.trimtab.southbound.diff.Difference;
-import dev.trimtab.southbound.observe.DeviceLosses;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.Notices;
@@ -20,9 +18,11 @@ import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.backend.Remark;
 import dev.trimtab.southbound.control.BackendController;
+import dev.trimtab.southbound.diff.Difference;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.driver.BackendPreview;
 import dev.trimtab.southbound.driver.EffectQuery;
+import dev.trimtab.southbound.observe.DeviceLosses;
 import dev.trimtab.southbound.observe.Observed;
 import dev.trimtab.southbound.observe.ReportedDrift;
 import dev.trimtab.southbound.proxy.ProxyEffects;
@@ -110,7 +110,8 @@ public final class BackendEffects implements EffectSource {
     @Override
     public boolean decidesTakeOvers(TargetId target, String backend) {
         return controllers.apply(target).stream()
-                .anyMatch(one -> one.id().name().equals(backend) && one.adapter().decidesTakeOvers());
+                .anyMatch(
+                        one -> one.id().name().equals(backend) && one.adapter().decidesTakeOvers());
     }
 
     @Override
@@ -169,7 +170,8 @@ public final class BackendEffects implements EffectSource {
                 // The adapter still has what a waiting change has removed from the configuration.
                 .flatMap(backend -> Stream.concat(
                                 Stream.of(present),
-                                backend.confirmed()
+                                backend
+                                        .confirmed()
                                         .filter(given -> given.model().equals(present.model())
                                                 && !given.revision().equals(present.revision()))
                                         .stream())

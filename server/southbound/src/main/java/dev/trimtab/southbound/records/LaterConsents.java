@@ -1,8 +1,8 @@
 package dev.trimtab.southbound.records;
 
-import dev.trimtab.core.command.DestructiveEffect;
-import dev.trimtab.core.command.Consent;
 import com.google.common.collect.Iterables;
+import dev.trimtab.core.command.Consent;
+import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.NamedObjects;
 import dev.trimtab.core.log.Table;
 import java.util.List;

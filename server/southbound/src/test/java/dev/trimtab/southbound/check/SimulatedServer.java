@@ -3,8 +3,8 @@ package dev.trimtab.southbound.check;
 import static java.util.Objects.requireNonNull;
 
 import dev.trimtab.core.authz.Source;
-import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Consent;
+import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.ListPosition;
 import dev.trimtab.core.command.Operation;

@@ -2,7 +2,6 @@ package dev.trimtab.adapter.kit.contract;
 
 import static dev.trimtab.engine.json.Jackson.JSON;
 
-import dev.trimtab.adapter.kit.EffectAnalyzer;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.adapter.kit.AdapterModel;
 import dev.trimtab.adapter.kit.Backend;
@@ -11,6 +10,7 @@ import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.ChangeInfo;
 import dev.trimtab.adapter.kit.Configuration;
 import dev.trimtab.adapter.kit.DestructiveEffect;
+import dev.trimtab.adapter.kit.EffectAnalyzer;
 import dev.trimtab.adapter.kit.Inspector;
 import dev.trimtab.adapter.kit.fake.FakeContext;
 import dev.trimtab.model.TargetId;
@@ -114,9 +114,11 @@ final class Harness implements AutoCloseable {
 
     /** Returns what a change destroys, without what it takes over; empty if the adapter names no effects. */
     Optional<List<DestructiveEffect>> effects(Configuration before, Configuration after, boolean isUndo) {
-        return backend.effectAnalyzer().map(analyzer -> analyzer.effects(TARGET, before, after, isUndo).stream()
-                .filter(one -> one.kind() != DestructiveEffect.Kind.TAKE_OVER && one.kind() != DestructiveEffect.Kind.UNKNOWN)
-                .toList());
+        return backend.effectAnalyzer()
+                .map(analyzer -> analyzer.effects(TARGET, before, after, isUndo).stream()
+                        .filter(one -> one.kind() != DestructiveEffect.Kind.TAKE_OVER
+                                && one.kind() != DestructiveEffect.Kind.UNKNOWN)
+                        .toList());
     }
 
     /** Returns when every system has the change. */

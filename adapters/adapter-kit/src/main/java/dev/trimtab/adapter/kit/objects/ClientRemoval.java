@@ -1,8 +1,8 @@
 package dev.trimtab.adapter.kit.objects;
 
-import java.util.List;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.adapter.kit.BackendException;
+import java.util.List;
 import java.util.Optional;
 
 /** For objects that an undo brings back, that cannot be deleted, that carry a mark, or that may arrive after their deletion. Optional abilities of a {@link SystemClient}. */

@@ -1,7 +1,6 @@
 package dev.trimtab.adapter.kit.objects;
 
 import com.google.common.collect.Sets;
-import java.util.function.Consumer;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.ChangeInfo;
 import dev.trimtab.adapter.kit.Inspector;
@@ -19,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 
 /** Which drift may be corrected, and which has been. The policy is stored, since checks begin before the server's first Set. Thread-safe. */
 final class DriftPolicy {

@@ -149,16 +149,19 @@ final class Driver {
     private void requireTakeOvers(TargetId target, Plan batch, Set<ObjectKey> found, Goal goal)
             throws BackendRefusedException {
         var parts = new PartRefusals(system, goal.stopped(), Map.of());
-        for (WantedObject object : found.isEmpty() || client.decidesTakeOvers() ? List.<WantedObject>of() : batch.puts()) {
+        for (WantedObject object :
+                found.isEmpty() || client.decidesTakeOvers() ? List.<WantedObject>of() : batch.puts()) {
             // The claim refuses an object of another target, with or without consent.
             if (found.contains(object.key())
                     && !drift.mayTakeOver(target, object.key())
                     && ledgers.owner(object.key())
-                            .filter(owner -> !owner.equals(target) && ledgers.of(owner).knows(object.key()))
+                            .filter(owner ->
+                                    !owner.equals(target) && ledgers.of(owner).knows(object.key()))
                             .isEmpty()) {
                 var refusal = new BackendRefusedException(object.key()
                         + " is held back, because somebody else has made it. Remove it from the configuration, or let an"
-                        + " administrator take it over: trimtab drift " + target + " --correct --allow-effects take-over");
+                        + " administrator take it over: trimtab drift " + target
+                        + " --correct --allow-effects take-over");
                 if (!parts.stop(object.key(), object.origin(), refusal)) {
                     throw refusal;
                 }

@@ -1,6 +1,5 @@
 package dev.trimtab.adapter.kit.objects;
 
-import java.util.TreeMap;
 import com.google.common.collect.Lists;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.DestructiveEffect;
@@ -15,6 +14,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -50,8 +50,8 @@ record Lookout(SharedClient client, Ledgers ledgers, Recognizer recognizer, Syst
                 one.keys().values().forEach(key -> isForeign.put(key, false));
             });
             unknown.stream()
-                    .filter(object -> !isForeign.containsKey(object.key())
-                            && !health.isUnreachable(target, object.system()))
+                    .filter(object ->
+                            !isForeign.containsKey(object.key()) && !health.isUnreachable(target, object.system()))
                     .collect(Collectors.groupingBy(object -> object.key().endpoint()))
                     .forEach((endpoint, objects) -> read(target, endpoint, objects, deadline, isForeign));
         });
@@ -98,8 +98,8 @@ record Lookout(SharedClient client, Ledgers ledgers, Recognizer recognizer, Syst
             if (exists == null) {
                 unread.computeIfAbsent(object.system(), _ -> new ArrayList<>()).add(object);
             } else if (exists) {
-                effects.add(
-                        ObjectEffects.effect(object, Kind.TAKE_OVER, "takes over the %s, which somebody else has made"));
+                effects.add(ObjectEffects.effect(
+                        object, Kind.TAKE_OVER, "takes over the %s, which somebody else has made"));
             }
         }
         unread.forEach((system, some) -> effects.add(new DestructiveEffect(

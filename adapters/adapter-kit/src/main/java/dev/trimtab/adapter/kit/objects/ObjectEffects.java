@@ -94,14 +94,15 @@ record ObjectEffects(ObjectChanges plans, Optional<EffectAnalyzer> words, Lookou
         }
         return Stream.concat(
                 worded.stream()
-                        .map(one -> DESTROYING.contains(one.kind()) && one.objects().isEmpty()
-                                ? new DestructiveEffect(
-                                        one.system(),
-                                        one.kind(),
-                                        one.path(),
-                                        one.text(),
-                                        objects.getOrDefault(one.path(), List.of()))
-                                : one),
+                        .map(one ->
+                                DESTROYING.contains(one.kind()) && one.objects().isEmpty()
+                                        ? new DestructiveEffect(
+                                                one.system(),
+                                                one.kind(),
+                                                one.path(),
+                                                one.text(),
+                                                objects.getOrDefault(one.path(), List.of()))
+                                        : one),
                 derived.stream());
     }
 

@@ -6,16 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.InstanceOfAssertFactories.BOOLEAN;
 import static org.awaitility.Awaitility.await;
 
-import dev.trimtab.adapter.kit.ChangeInfo;
-import java.util.stream.Collectors;
-import java.util.Optional;
-import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
+import dev.trimtab.adapter.kit.ChangeInfo;
 import dev.trimtab.adapter.kit.Configuration;
 import dev.trimtab.adapter.kit.fake.FakeSystems;
 import dev.trimtab.model.TargetId;
@@ -27,8 +24,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -457,7 +457,8 @@ class ObjectsBackendTest {
     private void apply() throws BackendException {
         Set<String> objects = house.findValuesAsText("name").stream()
                 .flatMap(name -> Stream.of(ONE, TWO)
-                        .flatMap(system -> Stream.of(ROOM, LAMP).map(kind -> new ObjectKey(kind, system, name).toString())))
+                        .flatMap(system ->
+                                Stream.of(ROOM, LAMP).map(kind -> new ObjectKey(kind, system, name).toString())))
                 .collect(Collectors.toSet());
         backend.apply(
                 HOUSE,

@@ -1,7 +1,7 @@
 package dev.trimtab.adapter.kit.objects;
 
-import java.util.Set;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** What the user of an adapter does and is told. The {@link Judge} gets nothing else, besides the system's records. */

@@ -1,11 +1,10 @@
 package dev.trimtab.adapter.kit.objects;
 
-import java.util.LinkedHashSet;
-import dev.trimtab.adapter.kit.EffectAnalyzer;
-import dev.trimtab.adapter.kit.DestructiveEffect;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.ChangeInfo;
+import dev.trimtab.adapter.kit.DestructiveEffect;
+import dev.trimtab.adapter.kit.EffectAnalyzer;
 import dev.trimtab.adapter.kit.Inspector;
 import dev.trimtab.adapter.kit.Preview;
 import dev.trimtab.adapter.kit.fake.FakeContext;
@@ -18,6 +17,7 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -266,7 +266,8 @@ final class World {
                 .toList());
         allowed.addAll(effects);
         tell(new Told.Consented(effects.stream()
-                .map(one -> one.kind() + " " + one.path().elements().getLast().keys().get("name"))
+                .map(one -> one.kind() + " "
+                        + one.path().elements().getLast().keys().get("name"))
                 .collect(Collectors.toSet())));
     }
 
@@ -325,6 +326,7 @@ final class World {
             }
         }
         boolean undoesImport = !untried.isEmpty() && untried.stream().allMatch(this::onlyReleases);
-        return new ChangeInfo(Optional.empty(), isUndo, false, 0, deleted, !policy.equals("correct"), undoesImport).takingOver(List.copyOf(allowed));
+        return new ChangeInfo(Optional.empty(), isUndo, false, 0, deleted, !policy.equals("correct"), undoesImport)
+                .takingOver(List.copyOf(allowed));
     }
 }

@@ -48,7 +48,8 @@ final class ProjectEffects {
         Set<Place> kept = new HashSet<>();
         added.forEach(key -> kept.add(place(key, key.name())));
         return deleted.stream()
-                .filter(one -> !kept.contains(place(one.before().key(), one.before().key().name()))
+                .filter(one -> !kept.contains(
+                                place(one.before().key(), one.before().key().name()))
                         && one.ownership()
                                 .original()
                                 .filter(ProjectEffects::isOfOthers)

@@ -3,7 +3,6 @@ package dev.trimtab.feature.services;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.trimtab.core.transaction.TestServer;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Consent;
 import dev.trimtab.core.command.DestructiveEffect;
@@ -11,6 +10,7 @@ import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.transaction.CommitPorts;
 import dev.trimtab.core.transaction.EffectSource;
+import dev.trimtab.core.transaction.TestServer;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.util.List;
@@ -36,7 +36,8 @@ final class HiddenEffectsTest {
                             .asString()
                             .contains("acme", "kind=unknown", "its owner has to accept")
                             .doesNotContain("core"));
-            for (Command command : List.of(delete.asDryRun(), delete.allowing(Consent.of(DestructiveEffect.Kind.DELETE)))) {
+            for (Command command :
+                    List.of(delete.asDryRun(), delete.allowing(Consent.of(DestructiveEffect.Kind.DELETE)))) {
                 assertThatThrownBy(() -> lab.transactions.commit(command))
                         .hasMessageContaining("target[name=acme]/allow-hidden-effects' --add delete")
                         .hasMessageNotContaining("core");

@@ -1,6 +1,5 @@
 package dev.trimtab.southbound.gnmi;
 
-import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.codec.SetExtension;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
@@ -10,6 +9,7 @@ import dev.trimtab.proto.gnmi.gNMIGrpc;
 import dev.trimtab.proto.v1.EffectsRequest;
 import dev.trimtab.proto.v1.PreviewRequest;
 import dev.trimtab.proto.v1.Release;
+import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.Backend.Forecast;
 import dev.trimtab.southbound.backend.Backend.SystemEffect;
 import dev.trimtab.southbound.backend.Backend.SystemPreview;
@@ -75,15 +75,18 @@ record AdapterClient(TargetId target, GnmiConnection connection, SetSender sets,
         }
     }
 
-    Optional<List<SystemEffect>> effects(String base, BackendChange toBefore, BackendChange change, boolean isUndo, Backend.Scope scope)
+    Optional<List<SystemEffect>> effects(
+            String base, BackendChange toBefore, BackendChange change, boolean isUndo, Backend.Scope scope)
             throws BackendRefusedException, BackendUnavailableException {
-        return new GnmiEffects(connection).effects(question(base, toBefore, change, isUndo).toBuilder()
-                .setScope(switch (scope) {
-                    case CHANGE -> EffectsRequest.Scope.SCOPE_UNSPECIFIED;
-                    case CORRECTION -> EffectsRequest.Scope.SCOPE_CORRECTION;
-                    case MIGRATION -> EffectsRequest.Scope.SCOPE_MIGRATION;
-                })
-                .build());
+        return new GnmiEffects(connection)
+                .effects(question(base, toBefore, change, isUndo).toBuilder()
+                        .setScope(
+                                switch (scope) {
+                                    case CHANGE -> EffectsRequest.Scope.SCOPE_UNSPECIFIED;
+                                    case CORRECTION -> EffectsRequest.Scope.SCOPE_CORRECTION;
+                                    case MIGRATION -> EffectsRequest.Scope.SCOPE_MIGRATION;
+                                })
+                        .build());
     }
 
     Optional<Forecast> forecast(String base, BackendChange toBefore, BackendChange change, boolean isUndo)

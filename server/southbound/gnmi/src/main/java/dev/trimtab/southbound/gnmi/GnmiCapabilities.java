@@ -102,7 +102,7 @@ final class GnmiCapabilities {
                             told.getEffects(),
                             told.getDefersEffects(),
                             told.getDeliveries(),
- told.getDecidesTakeOvers()))
+                            told.getDecidesTakeOvers()))
                     .orElse(Features.NONE);
             announced = SetExtension.features(answer.getExtensionList()).orElse(AdapterFeatures.getDefaultInstance());
             actions = GnmiActions.offered(answer);

@@ -85,6 +85,7 @@ record GnmiEffects(GnmiConnection connection) {
                 .filter(known -> known.toString().equals(told.getKind()))
                 .findFirst()
                 .orElse(Kind.UNKNOWN);
-        return new SystemEffect(told.getSystem(), kind, Path.parse(told.getPath()), told.getText(), told.getObjectsList());
+        return new SystemEffect(
+                told.getSystem(), kind, Path.parse(told.getPath()), told.getText(), told.getObjectsList());
     }
 }

@@ -189,7 +189,7 @@ final class SetSender {
                     .addAllDeleted(marks.deleted().stream().map(Path::toString).toList())
                     .setReportsDrift(marks.reportsDrift())
                     .setUndoesImport(marks.undoesImport())
-.addAllTakesOver(marks.takesOver())
+                    .addAllTakesOver(marks.takesOver())
                     .build()));
         }
         if (withTerm) {

@@ -92,7 +92,8 @@ final class ServicesOfferCommand implements Callable<Integer> {
         ObjectNode entry = change.add(operation, SystemChange.entry("target", target))
                 .put("model", model)
                 .put("version", service.version());
-        hiddenEffects.forEach(kind -> entry.withArrayProperty("allow-hidden-effects").add(kind));
+        hiddenEffects.forEach(
+                kind -> entry.withArrayProperty("allow-hidden-effects").add(kind));
         ArrayNode all = entry.putArray("label");
         all.addObject().put("name", "enterprise").put("value", enterprise);
         labels.forEach((key, value) -> all.addObject().put("name", key).put("value", value));
