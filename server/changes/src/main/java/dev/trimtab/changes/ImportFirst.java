@@ -9,6 +9,7 @@ import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.MistakesException;
 import dev.trimtab.core.command.Objection;
@@ -44,6 +45,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -109,8 +111,20 @@ public record ImportFirst(PriorImports imports, TransactionService transactions,
         first.targets()
                 .forEach((target, imported) -> changes.put(
                         target, after(request, target, imported, whole.targets().get(target))));
+        // The difference of both together lacks what the change deletes of the import.
+        List<DestructiveEffect> effects = new ArrayList<>(whole.effects());
+        effects.removeIf(one -> one.isReversible() && first.targets().containsKey(one.target()));
+        first.targets().forEach((target, imported) -> {
+            TargetSnapshot before = Nodes.written(present(request, target), imported.edits());
+            TargetChange net = whole.targets().get(target);
+            TargetSnapshot after = Nodes.written(present(request, target), net == null ? List.of() : net.edits());
+            transactions.previews().between(request.principal(), before, after).stream()
+                    .filter(DestructiveEffect::isReversible)
+                    .forEach(effects::add);
+        });
         return new Tried(
                 whole.withTargets(changes)
+                        .withEffects(effects)
                         .withNotices(whole.notices()
                                 .withBroken(Map.of())
                                 .withWarning(sentence(all, consequence) + enforcement(all))),
@@ -235,6 +249,13 @@ public record ImportFirst(PriorImports imports, TransactionService transactions,
                                 .flatMap(one -> one.places().stream()
                                         .map(place -> new Failure.FailedPrecondition.Place(one.target(), place)))
                                 .toList()));
+    }
+
+    /** Refuses the deletes of what only a device has, since the device would keep that. Source: ADR 240. */
+    void requireNoIdleDelete(Principal principal, List<Operation> all, Predicate<Operation> imported) {
+        offer(principal, imports.idleDeletes(principal, all, imported.negate())).ifPresent(offer -> {
+            throw new RefusedEditsException(new Failure.FailedPrecondition(offer.sentence()), List.of(), offer);
+        });
     }
 
     /** Such as {@code /a[b=c] of leaf-1 (and 11 more) is imported}. */

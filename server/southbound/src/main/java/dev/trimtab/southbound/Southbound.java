@@ -55,6 +55,7 @@ import dev.trimtab.southbound.preview.BackendEffects;
 import dev.trimtab.southbound.proxy.ProxyList;
 import dev.trimtab.southbound.records.ChangeLog;
 import dev.trimtab.southbound.records.Overwritten;
+import dev.trimtab.southbound.records.PastCorrections;
 import dev.trimtab.southbound.records.Results;
 import dev.trimtab.southbound.records.SentRevisionsByBackend;
 import dev.trimtab.southbound.state.InitialSync;
@@ -222,7 +223,7 @@ public final class Southbound implements Backends, AutoCloseable {
                 new ChangeLog(store, transactions.earlierTargets()),
                 new Overwritten(store),
                 archive,
-                new Corrections(audit, BACKENDS),
+                new Corrections(audit, BACKENDS, new PastCorrections(store), clock),
                 results,
                 outcomes,
                 releases,
@@ -233,6 +234,7 @@ public final class Southbound implements Backends, AutoCloseable {
                 Telemetry.of(initialSync, reportedLeavesMax),
                 adoption,
                 environment,
+                transactions.admission()::onlySuspends,
                 supervisor,
                 clock,
                 new Pacer(RESYNCS_MAX, RESYNC_PATIENCE),

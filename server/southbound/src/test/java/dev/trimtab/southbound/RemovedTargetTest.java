@@ -32,6 +32,7 @@ import dev.trimtab.southbound.records.BackendRecords;
 import dev.trimtab.southbound.records.ChangeLog;
 import dev.trimtab.southbound.records.LateSets;
 import dev.trimtab.southbound.records.Overwritten;
+import dev.trimtab.southbound.records.PastCorrections;
 import dev.trimtab.southbound.records.Results;
 import dev.trimtab.southbound.records.SentLease;
 import dev.trimtab.southbound.records.SentRevisions;
@@ -124,7 +125,8 @@ class RemovedTargetTest {
                     _ -> Claims.NONE,
                     new BackendRecords(server.store(), BackendId.of(SHOP)),
                     new Overwritten(server.store()),
-                    (_, _) -> false);
+                    (_, _) -> false,
+                    _ -> false);
             var holds = new Holds(server.store(), server.targets(), Stream::empty);
             Hold hold = holds.of(context.id(), context.connection().location(), false);
             var runner = new Runner(
@@ -157,7 +159,7 @@ class RemovedTargetTest {
             var commands = new RoundCommands(
                     runner,
                     drivers,
-                    new Corrections(_ -> {}, TestServer.ADMIN),
+                    new Corrections(_ -> {}, TestServer.ADMIN, new PastCorrections(server.store()), Clock.systemUTC()),
                     new RoundCommands.Progress(new Pacer(1, Duration.ofSeconds(1)).turn(), () -> {}));
 
             var rounds = CompletableFuture.runAsync(() -> commands.run(lanes.rounds()), Thread::startVirtualThread);

@@ -32,6 +32,7 @@ import dev.trimtab.southbound.observe.DeviceReads;
 import dev.trimtab.southbound.plan.shared.Basis;
 import dev.trimtab.southbound.plan.shared.PlanOptions;
 import dev.trimtab.southbound.plan.shared.PriorState;
+import dev.trimtab.southbound.plan.shared.Removal;
 import dev.trimtab.southbound.plan.shared.SharedDeviceDiff;
 import dev.trimtab.southbound.records.DeviceMemory;
 import dev.trimtab.southbound.records.PriorValues;
@@ -320,7 +321,8 @@ class ServiceOrderTest {
                 new PriorValues(server.store(), BackendId.of(BOX)),
                 new DeviceMemory(server.store(), BackendId.of(BOX)),
                 List.of(),
-                new PlanOptions(false));
+                new PlanOptions(false),
+                _ -> Removal.OF_OUR_VALUES);
     }
 
     /** A colleague gives the device this order. The entries with capital letters are theirs. */

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.fixtures.demo.Clients;
 import dev.trimtab.fixtures.device.DeviceModel;
@@ -171,14 +172,14 @@ class DeviceArchiveTest {
     void spareKeepsTheValuesOfOthersThatLaterUndosAndDeletesHaveLeft() {
         run("set", "-t", target, "/acl/rule[name=dns]", "{\"action\": \"permit\"}", "--wait", "60");
         run("delete", "-t", target, "/acl/rule[name=dns]", "--yes", "--wait", "60");
-        run("set", "-t", target, "/users/user[name=noc]/role", "guest", "--yes", "--wait", "60");
+        run("set", "-t", target, "/users/user[name=noc]/role", "guest", "--allow-effects", "overwrite", "--wait", "60");
         read(target);
         run("undo", Long.toString(lastTransaction()), "--wait", "60");
         run("set", "-t", target, "/acl/rule[name=ntp]", "{\"action\": \"permit\"}", "--wait", "60");
         run("delete", "-t", target, "/acl/rule[name=ntp]", "--yes", "--wait", "60");
         String spare = connect("spare-" + switches, "switch", "");
 
-        run("targets", "replace", target, "--with", spare, "--yes", "--wait", "60");
+        run("targets", "replace", target, "--with", spare, "--yes", "--allow-effects=resume", "--wait", "60");
 
         assertThat(onDevice(spare)).contains("ssh", "deny-all", "noc", "admin");
         assertThat(run("compare", "-t", target, "--with", spare)).contains("no difference");
@@ -238,7 +239,7 @@ class DeviceArchiveTest {
                 .contains("revives the account");
         assertThat(lastTransaction()).isEqualTo(transaction);
 
-        run("go-back", target, "--at", friday, "--yes", "--wait", "60");
+        run("go-back", target, "--at", friday, "--yes", "--allow-effects=delete,resume", "--wait", "60");
         assertThat(onDevice(target)).contains("noc", "permit", "deny-all").doesNotContain("new");
 
         run("undo", Long.toString(lastTransaction()), "--wait", "60");
@@ -280,11 +281,120 @@ class DeviceArchiveTest {
                     .containsOnlyOnce("from then on")
                     .doesNotContain("old-word", "new-word", "bobs-word", "eves-word");
 
-            run("go-back", "box", "--at", then, "--yes", "--wait", "60");
+            run("go-back", "box", "--at", then, "--yes", "--allow-effects=delete,resume", "--wait", "60");
             assertThat(box.configuration("box").orElseThrow())
                     .contains("old-word", "bobs-word", "$6$salt$new")
                     .doesNotContain("eve");
         }
+    }
+
+    @Test
+    void spareGetsNoAccountWhosePasswordCannotBeGiven() throws IOException {
+        LoadedModel model = addLogins("spares");
+        run("models", "secrets", "spares", "--secret", "/accounts/user/password");
+        try (var box = SimulatedDevice.start(model, 0)) {
+            box.configure("burnt", "/", """
+                {"logins:system": {"ssh": {"port": 22}}, "logins:accounts": {"user": [{"name": "guest"},
+                 {"name": "ann", "password": "anns-word"}, {"name": "cy", "password": "$6$salt$cy"}]}}""");
+            read(connect("burnt", "spares", "", box.port()));
+            box.configure("spare", "/system/ssh", "{}");
+            read(connect("spare", "spares", "", box.port()));
+
+            Program.Outcome outcome = logIn("olga", PASSWORD)
+                    .run(
+                            "targets",
+                            "replace",
+                            "burnt",
+                            "--with",
+                            "spare",
+                            "--yes",
+                            "--allow-effects",
+                            "resume",
+                            "--wait",
+                            "60");
+
+            assertThat(outcome.exit()).as(outcome.text()).isZero();
+            assertThat(box.configuration("spare").orElseThrow())
+                    .contains("22", "guest")
+                    .doesNotContain("ann", "cy");
+            assertThat(outcome.text())
+                    .contains("an account is left out if its password cannot be restored", "user[name=ann]");
+        }
+    }
+
+    @Test
+    void goingBackRemovesARuleWholeAlthoughTheModelLacksOneOfItsNodes() throws IOException {
+        String yang = """
+            module filters { namespace "urn:filters"; prefix f; container filters { leaf title { type string; }
+              list filter { key id; leaf id { type uint8; } leaf source { type string; } %s
+                leaf verdict { type string; mandatory true; } } } }""";
+        ObjectNode upload = JsonNodeFactory.instance.objectNode();
+        upload.putArray("source")
+                .addObject()
+                .put("file-name", "filters.yang")
+                .put("text", yang.formatted(""))
+                .put("implemented", true);
+        send("PUT", "/api/v1/models/filters/1.0.0", upload.toString());
+        var larger = new YangSource("filters.yang", yang.formatted("leaf log { type boolean; }"), true);
+        try (var box = SimulatedDevice.start(
+                LoadedModel.load(new ModelDescription(new ModelId("filters", "1.0.0"), "", List.of(larger))), 0)) {
+            box.configure("wall", "/filters/title", "\"wall\"");
+            String then = read(connect("wall", "filters", "", box.port()))
+                    .path("time")
+                    .asText();
+            box.configure(
+                    "wall",
+                    "/filters/filter[id=1]",
+                    "{\"source\": \"10.0.0.0/8\", \"verdict\": \"permit\", \"log\": true}");
+
+            Clients.Answer refused = clients.rest("POST", "/api/v1/transactions", back("wall", then), "wait=60");
+
+            assertThat(box.configuration("wall").orElseThrow()).contains("10.0.0.0/8");
+            assertThat(refused.body().path("effects").toString()).contains("overwrite", "filter[id=1]");
+            send("POST", "/api/v1/transactions?allow-effects=overwrite", back("wall", then));
+            assertThat(box.configuration("wall").orElseThrow()).doesNotContain("permit");
+        }
+    }
+
+    @Test
+    void automaticCorrectionIsARowOfTheHistory() {
+        device.configure(target, MTU, "1400");
+
+        set("/system/targets/target[name=" + target + "]/connection", "{\"drift\": \"correct\"}");
+
+        await().untilAsserted(() -> assertThat(
+                        run("history", "-t", target).lines().skip(1).findFirst().orElseThrow())
+                .contains("drift policy", "applied", "Correction of " + MTU));
+        assertThat(run("history", "-t", target, "--path", "/acl")).doesNotContain("Correction");
+        JsonNode first = send("GET", "/api/v1/history?kind=change&limit=1&target=" + target, "");
+        assertThat(send(
+                                "GET",
+                                "/api/v1/history?kind=change&target=" + target + "&before="
+                                        + first.path("next").asText(),
+                                "")
+                        .toString())
+                .contains("Add interface eth1")
+                .doesNotContain("Correction");
+    }
+
+    @Test
+    void whoeverMayChangeAllOfADeviceMaySaveAndTestIt() {
+        send(
+                "POST",
+                "/api/v1/users",
+                "{\"name\": \"rita\", \"password\": \"%s\", \"groups\": [\"reader\", \"operator@other\"]}"
+                        .formatted(PASSWORD));
+        String save = "/system/targets/target[name=" + target + "]/save";
+        Program olga = logIn("olga", PASSWORD);
+        Program rita = logIn("rita", PASSWORD);
+
+        assertThat(olga.run("call", "-t", "system", save).err()).contains("the server does not save this device");
+        assertThat(olga.run("targets", "test", target).text()).contains("works").doesNotContain("may not");
+        assertThat(olga.run("call", "-t", "system", save.replace("save", "reboot"))
+                        .err())
+                .contains("may not call");
+        assertThat(rita.run("call", "-t", "system", save).err()).contains("may not call");
+        assertThat(rita.run("targets", "test", target).err()).contains("may not call");
     }
 
     @Test
@@ -313,7 +423,17 @@ class DeviceArchiveTest {
             box.delete("gate", "/accounts/user[name=ann]");
             box.configure("gate", "/accounts/user[name=eve]", "{\"password\": \"$6$salt$eve\"}");
             Program olga = logIn("olga", PASSWORD);
-            String[] verified = {"go-back", "gate", "--at", then, "--yes", "--verify", "--settle", "1s"};
+            String[] verified = {
+                "go-back",
+                "gate",
+                "--at",
+                then,
+                "--yes",
+                "--allow-effects=delete,resume,overwrite",
+                "--verify",
+                "--settle",
+                "1s"
+            };
 
             assertThat(olga.run(verified).err()).contains("an undo could not repair", "user[name=eve]");
 
@@ -426,7 +546,16 @@ class DeviceArchiveTest {
         device.configure(spare, "/users/user[name=factory]", "{\"role\": \"admin\"}");
         connect(spare, "switch", "");
 
-        assertThat(trimtab.run("targets", "replace", target, "--with", spare, "--yes", "--wait", "60")
+        assertThat(trimtab.run(
+                                "targets",
+                                "replace",
+                                target,
+                                "--with",
+                                spare,
+                                "--yes",
+                                "--allow-effects=delete,resume",
+                                "--wait",
+                                "60")
                         .text())
                 .contains("deletes the account /users/user[name=factory]");
 

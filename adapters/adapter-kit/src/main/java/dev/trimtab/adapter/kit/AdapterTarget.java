@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -163,7 +164,8 @@ final class AdapterTarget {
                 marks.getRevision(),
                 marks.getDeletedList().stream().map(Path::parse).collect(Collectors.toSet()),
                 marks.getReportsDrift(),
-                marks.getUndoesImport());
+                marks.getUndoesImport(),
+                Set.copyOf(marks.getTakesOverList()));
     }
 
     private static ChangeMarks marks(SetRequest request) {

@@ -70,6 +70,11 @@ final class RadioClient implements SystemClient {
 
     /** A cell that leaves the configuration stays as it is, so that deleting a disabled cell does not make it transmit. */
     @Override
+    public boolean isRestorable(ObjectKind kind) {
+        return true;
+    }
+
+    @Override
     public boolean canDelete(ObjectKind kind) {
         return kind.equals(Policies.KIND);
     }

@@ -25,6 +25,7 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -132,6 +133,12 @@ final class TargetClient implements SystemClient {
     @Override
     public List<ObjectKind> kinds() {
         return Open5gsClient.KINDS;
+    }
+
+    /** As the shared client does. */
+    @Override
+    public boolean decidesTakeOvers() {
+        return true;
     }
 
     @Override
@@ -243,6 +250,32 @@ final class TargetClient implements SystemClient {
                 .toList();
     }
 
+    /** The key K shows that a document is the card's. */
+    @Override
+    public Set<Path> suspendAsFound(URI system, List<WantedObject> wanted, ConfigNode configuration, Set<Path> nodes)
+            throws BackendException {
+        Set<Path> suspended = new HashSet<>();
+        for (WantedObject card : wanted.stream()
+                .filter(object -> nodes.contains(object.origin()))
+                .toList()) {
+            Database database = connect(system);
+            List<String> imsi = List.of(card.key().name());
+            SubscriberDocument found =
+                    Objects.requireNonNull(database.read(imsi).get(imsi.getFirst()));
+            if (found.isActive()) {
+                Adoption.requireSameCard(found, Subscriber.of(card.body()));
+                var _ = detachments(system).prepare(List.of(found));
+                shared.context().fence().check();
+                database.write(List.of(DocumentWrites.suspend(found)));
+                detachments(system).send(imsi);
+            }
+            if (found.exists()) {
+                suspended.add(card.origin());
+            }
+        }
+        return suspended;
+    }
+
     @Override
     public boolean onlyRemoves(JsonNode accepted, JsonNode wanted) {
         return Subscriber.of(wanted).isSuspended() || SystemClient.super.onlyRemoves(accepted, wanted);
@@ -317,6 +350,11 @@ final class TargetClient implements SystemClient {
         Map<String, Subscriber> cards = added.stream()
                 .collect(Collectors.toMap(object -> object.key().name(), object -> Subscriber.of(object.body())));
         return change.undoesImport() ? cards.keySet() : new Deletions(connections.database(endpoint)).byOthers(cards);
+    }
+
+    @Override
+    public List<ObjectChange.Deleted> deletions(List<ObjectChange> changes) {
+        return new ChangeEffects(target, shared.owners(), changes).deletions();
     }
 
     @Override

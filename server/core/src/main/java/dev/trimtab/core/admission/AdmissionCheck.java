@@ -13,7 +13,9 @@ import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Violation;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
@@ -69,7 +71,12 @@ public interface AdmissionCheck {
         return List.of();
     }
 
-    /** Whether {@link #effects} or {@link #onlySuspends} may have something to say about the targets of a model. */
+    /** Returns what people will notice of a change of one target, as a sentence. It counts only the nodes that the reader may know. */
+    default Optional<String> impact(SnapshotChange trees, Predicate<Path> mayRead) {
+        return Optional.empty();
+    }
+
+    /** Whether {@link #impact}, {@link #effects} or {@link #onlySuspends} may have something to say about the targets of a model. */
     default boolean knowsEffectsIn(ModelId model) {
         return false;
     }
@@ -79,8 +86,8 @@ public interface AdmissionCheck {
         return List.of();
     }
 
-    /** Whether a change of one target does nothing but suspend SIM cards. Such a change never waits for consent. */
-    default boolean onlySuspends(SnapshotChange trees, TargetChange change) {
+    /** Whether a change of one target does nothing but suspend SIM cards. Such a change is a stop, and never waits for consent. */
+    default boolean onlySuspends(TargetChange change) {
         return false;
     }
 

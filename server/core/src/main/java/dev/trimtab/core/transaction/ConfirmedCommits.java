@@ -15,7 +15,6 @@ import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Confirmation;
-import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.MistakesException;
 import dev.trimtab.core.command.RecordChangedException;
 import dev.trimtab.core.command.RollbackCommand;
@@ -52,7 +51,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -228,13 +226,7 @@ public final class ConfirmedCommits {
         own(id, transaction).ifPresent(stored -> {
             boolean isLate = stored.commit().failed() == null && isOverdue(stored);
             try {
-                undo(
-                        stored,
-                        Source.EXPIRY,
-                        TIMER,
-                        why,
-                        isUndone.or(_ -> isLate),
-                        one -> one.keepingDrift(Source.EXPIRY));
+                undo(stored, Source.EXPIRY, TIMER, why, isUndone.or(_ -> isLate));
             } catch (RecordChangedException _) {
                 settle(id, transaction, why, isUndone);
             }
@@ -550,16 +542,10 @@ public final class ConfirmedCommits {
 
     /** Asks for no rights: the commit may have taken them away, which is one reason to undo it. */
     private CommitResult undo(Stored stored, Source source, Principal by, String why) {
-        return undo(stored, source, by, why, _ -> true, UnaryOperator.identity());
+        return undo(stored, source, by, why, _ -> true);
     }
 
-    private CommitResult undo(
-            Stored stored,
-            Source source,
-            Principal by,
-            String why,
-            Predicate<TargetId> isUndone,
-            UnaryOperator<Lineage> lineage) {
+    private CommitResult undo(Stored stored, Source source, Principal by, String why, Predicate<TargetId> isUndone) {
         List<RecordChange> removal = stored.removal(store);
         Transaction transaction = stored.commit()
                 .transaction(store)
@@ -575,12 +561,13 @@ public final class ConfirmedCommits {
         }
         transactions.awaitLog();
         try {
-            Rollback rollback = Rollback.of(transaction, targets);
+            Rollback rollback = Rollback.pastSuspensions(transaction, targets, transactions.admission()::onlySuspends);
             rollback.requireNoConflict(store, _ -> false);
             String comment = "transaction " + transaction.index() + " " + why;
             Command command = rollback.command(RollbackCommand.automatic(source, by, transaction.index(), comment));
             CommitResult result = transactions.commitUndo(
-                    command.withLineages(Map.copyOf(Maps.transformValues(command.lineages(), lineage::apply)))
+                    command.withLineages(Map.copyOf(
+                                    Maps.transformValues(command.lineages(), one -> one.keepingDrift(source))))
                             .with(removal),
                     index -> recentIds.add(
                             index, stored.commit().id(), stored.commit().locked()));
@@ -592,7 +579,10 @@ public final class ConfirmedCommits {
                     .find(stored.row().id())
                     .filter(present -> present.version() == stored.row().version())
                     .isPresent();
-            throw isSame ? e : new RecordChangedException(stored.row().record().key());
+            // A conflict comes from a stop that has passed the lock, and the next attempt keeps that stop.
+            throw isSame && !(e.failure() instanceof Failure.Conflict)
+                    ? e
+                    : new RecordChangedException(stored.row().record().key());
         }
     }
 

@@ -4,6 +4,7 @@ import com.google.common.collect.Maps;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.PolicyDecision.Access;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Confirmation;
@@ -164,7 +165,7 @@ public final class RollbackService {
                                 .decide(principal, Action.READ, place.target())
                                 .access(place.path())
                         != Access.NONE);
-        return keepsNewer
+        return keepsNewer || command.is(Source.Trait.AUTOMATIC)
                 ? command.withLineages(
                         Map.copyOf(Maps.transformValues(command.lineages(), one -> one.keepingDrift(command.source()))))
                 : command;

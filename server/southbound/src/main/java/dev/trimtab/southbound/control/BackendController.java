@@ -7,6 +7,7 @@ import dev.trimtab.connections.proxy.Neighbours;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.feed.Change;
 import dev.trimtab.core.feed.SystemSection;
 import dev.trimtab.core.feed.Targets;
@@ -77,6 +78,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the loop of one backend, and tells its state. After a failure it begins again, with a new term and connection. */
@@ -124,6 +126,7 @@ public final class BackendController implements Controller {
             Telemetry telemetry,
             Adoption adoption,
             BiPredicate<TargetId, Path> environment,
+            Predicate<TargetChange> isSuspension,
             Supervisor supervisor,
             InstantSource clock,
             Pacer resyncs,
@@ -484,7 +487,8 @@ public final class BackendController implements Controller {
                 shared.claims(),
                 new BackendRecords(shared.store(), id),
                 shared.overwritten(),
-                shared.environment());
+                shared.environment(),
+                shared.isSuspension());
     }
 
     private Event.Connecting connecting(BackendContext context, boolean isRestored) {

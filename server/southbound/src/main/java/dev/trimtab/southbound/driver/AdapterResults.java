@@ -15,6 +15,7 @@ import dev.trimtab.southbound.backend.Remark;
 import dev.trimtab.southbound.plan.route.Backlog;
 import dev.trimtab.southbound.records.BackendContext;
 import dev.trimtab.southbound.records.ChangeLog;
+import dev.trimtab.southbound.records.LoggedChange;
 import dev.trimtab.southbound.records.Results;
 import dev.trimtab.southbound.state.Accounting;
 import java.time.InstantSource;
@@ -103,6 +104,11 @@ final class AdapterResults {
             }
         }
         note(sent.transaction(), sent.revision(), ofRest, exceptions(sent, steps));
+    }
+
+    /** Notes changes that have arrived ahead of their Set. */
+    void arrived(List<LoggedChange> changes) {
+        changes.forEach(change -> arrived.add(change.transaction()));
     }
 
     /** Whether a transaction is known to have arrived, whatever is refused of others. */

@@ -1,6 +1,7 @@
 package dev.trimtab.southbound.driver;
 
 import dev.trimtab.connections.proxy.Neighbours;
+import dev.trimtab.core.command.Consent;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.TargetChange;
@@ -21,12 +22,15 @@ import dev.trimtab.southbound.hold.Hold;
 import dev.trimtab.southbound.hold.Holds;
 import dev.trimtab.southbound.loop.Traits;
 import dev.trimtab.southbound.observe.DeviceAccounts;
+import dev.trimtab.southbound.observe.DeviceLosses;
 import dev.trimtab.southbound.observe.Revocation;
 import dev.trimtab.southbound.plan.DeliveryPlan;
 import dev.trimtab.southbound.records.BackendContext;
+import dev.trimtab.southbound.records.LoggedChange;
 import dev.trimtab.southbound.state.Observation;
 import dev.trimtab.southbound.state.SystemsBehind;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -75,7 +79,7 @@ public final class Drivers implements AutoCloseable {
         this.context = parts.context();
         this.backend = parts.backend();
         this.releases = releases;
-        this.archiver = new Archiver(context, backend, archive);
+        this.archiver = new Archiver(context, backend, archive, edits::announce);
         this.savedDescription = new SavedDescription(context, backend, parts.term(), edits);
         this.saver = new StartupSaver(context, backend, parts.term(), edits);
         this.device = new DeviceDriver(parts, setAside, saver);
@@ -155,18 +159,31 @@ public final class Drivers implements AutoCloseable {
         }
     }
 
-    /** The effects for which an adapter does not get a configuration, because nobody has allowed them. Empty if it cannot be asked. Blocks. */
+    /** The effects for which a correction needs consent, because nobody has allowed them. Empty if the backend cannot be asked. Blocks. */
     public List<DestructiveEffect> heldBack(TargetSnapshot present) {
+        List<LoggedChange> waiting =
+                context.log().between(context.sent().confirmed().map(TargetSnapshot::revision), present, Map.of());
         try {
-            return new ConsentGate(context, backend).lacking(present);
+            return isAdapter()
+                    ? new ConsentGate(context, backend).lacking(present, waiting)
+                    : device.heldBack(present, waiting);
         } catch (BackendRefusedException | BackendUnavailableException _) {
             return List.of(); // nothing is accepted then, so delivery goes on holding it back
         }
     }
 
     /** Lets delivery go on with the effects that {@link #heldBack} has named for this configuration. */
-    public void acceptEffects(TargetSnapshot present) {
-        new ConsentGate(context, backend).accept(present);
+    public void acceptEffects(TargetSnapshot present, List<DestructiveEffect> effects) {
+        if (isAdapter()) {
+            new ConsentGate(context, backend).accept(present, effects);
+        } else {
+            context.records().consents().acceptUpTo(present.transaction(), Consent.to(effects));
+        }
+    }
+
+    /** Returns the effects of some deletions at a device. It reads the device only if they may be most of it. Blocks. */
+    public List<DestructiveEffect> effects(DeviceLosses losses) throws BackendUnavailableException {
+        return new DeviceGate(context.state(), backend).effects(losses, 0);
     }
 
     /** Whether a change is the undo of an adapter's import, which writes nothing. Does not block. */

@@ -7,6 +7,7 @@ import dev.trimtab.core.port.alarm.Severity;
 import dev.trimtab.core.read.DataNode;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -95,6 +96,14 @@ public record SystemHealth(
     /** Whether the adapter's identity check has found another system at this address. */
     public boolean isAnother() {
         return Cause.of(leaves.getOrDefault("cause", "")) == Cause.ANOTHER;
+    }
+
+    /** Whether a system that was in sync is so since a later time. An adapter tells in that way that it has corrected drift. */
+    public boolean renews(SystemHealth earlier) {
+        return name.equals(earlier.name)
+                && status == Status.IN_SYNC
+                && earlier.status == Status.IN_SYNC
+                && !Objects.equals(leaves.get("since"), earlier.leaves.get("since"));
     }
 
     public boolean isAway() {

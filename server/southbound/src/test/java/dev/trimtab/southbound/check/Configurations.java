@@ -40,6 +40,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 import org.opendaylight.yangtools.yang.data.tree.api.DataTreeSnapshot;
@@ -65,6 +66,11 @@ final class Configurations {
      * @param rendered the nodes of those that no person has set
      */
     record Version(Values values, Values claimed, Set<String> rendered, TargetSnapshot snapshot, LoggedChange change) {
+        Version with(UnaryOperator<Lineage> lineage) {
+            TargetChange other = change.change().with(lineage.apply(change.lineage()));
+            return new Version(values, claimed, rendered, snapshot, new LoggedChange(change.transaction(), other));
+        }
+
         String key() {
             return values + " " + claimed + " " + rendered;
         }

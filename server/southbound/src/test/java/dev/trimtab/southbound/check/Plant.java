@@ -5,6 +5,7 @@ import dev.trimtab.southbound.loop.BackendLoop;
 import dev.trimtab.southbound.loop.BackendState;
 import dev.trimtab.southbound.loop.Event;
 import dev.trimtab.southbound.records.BackendHistory;
+import dev.trimtab.southbound.records.LoggedChange;
 import java.time.Instant;
 
 /** The seams at which a {@link PlantedFault} makes the server look wrong. Each method leaves things as they are by default. */
@@ -24,6 +25,11 @@ public interface Plant {
     /** The past as the planner finds it. */
     default BackendHistory recalled(BackendHistory history) {
         return history;
+    }
+
+    /** A waiting change as delivery finds it. */
+    default LoggedChange delivered(LoggedChange change) {
+        return change;
     }
 
     /** Whether the store keeps a record. */

@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.kit.objects;
 
+import com.google.common.collect.Sets;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.ChangeInfo;
 import dev.trimtab.adapter.kit.Inspector;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 
 /** Which drift may be corrected, and which has been. The policy is stored, since checks begin before the server's first Set. Thread-safe. */
 final class DriftPolicy {
@@ -25,13 +27,17 @@ final class DriftPolicy {
 
     private final Map<TargetId, ChangeInfo> changes = new ConcurrentHashMap<>();
     private final Map<TargetId, Set<Path>> unrestored = new ConcurrentHashMap<>();
+    private final Map<TargetId, Set<String>> takeOvers = new ConcurrentHashMap<>();
     private final Storage storage;
+    private final Consumer<TargetId> onCorrection;
     private final Set<String> reporting = ConcurrentHashMap.newKeySet();
     private final Set<ObjectKey> requested = ConcurrentHashMap.newKeySet();
     private final Map<ObjectKey, Inspector.Difference> found = new HashMap<>();
     private final Map<TargetId, Set<Inspector.Difference>> corrected = new HashMap<>();
 
-    DriftPolicy(Storage storage) throws IOException {
+    /** @param onCorrection is told when a target gets a correction to take */
+    DriftPolicy(Storage storage, Consumer<TargetId> onCorrection) throws IOException {
+        this.onCorrection = onCorrection;
         this.storage = storage;
         reporting.addAll(storage.read(REPORTS).keySet());
     }
@@ -83,12 +89,19 @@ final class DriftPolicy {
         found.put(key, difference);
     }
 
-    synchronized void noteWritten(TargetId target, ObjectKey key) {
+    void noteWritten(TargetId target, ObjectKey key) {
+        if (addsFirstCorrection(target, key)) {
+            onCorrection.accept(target);
+        }
+    }
+
+    private synchronized boolean addsFirstCorrection(TargetId target, ObjectKey key) {
         requested.remove(key);
         Inspector.Difference difference = found.remove(key);
         if (difference != null && corrected.getOrDefault(target, Set.of()).size() < CORRECTIONS_MAX) {
             corrected.computeIfAbsent(target, _ -> new LinkedHashSet<>()).add(difference);
         }
+        return difference != null && corrected.getOrDefault(target, Set.of()).size() == 1;
     }
 
     synchronized void forget(Collection<ObjectKey> released) {
@@ -102,7 +115,16 @@ final class DriftPolicy {
         return List.copyOf(Objects.requireNonNullElse(corrected.remove(target), Set.of()));
     }
 
-    void noteChange(TargetId target, ChangeInfo change) {
+    /** Whether somebody has allowed to take an object over. The undo of an import's undo brings back what that import was allowed. */
+    boolean mayTakeOver(TargetId target, ObjectKey key) {
+        return lastChange(target).undoesImport()
+                || takeOvers.getOrDefault(target, Set.of()).contains(key.toString());
+    }
+
+    /** Notes the change that is applied now. A client that is behind may not have carried out the earlier ones yet. */
+    void noteChange(TargetId target, ChangeInfo change, boolean isBehind) {
+        takeOvers.merge(
+                target, change.takesOver(), (earlier, now) -> isBehind ? Set.copyOf(Sets.union(earlier, now)) : now);
         changes.put(target, change);
         unrestored.remove(target);
     }

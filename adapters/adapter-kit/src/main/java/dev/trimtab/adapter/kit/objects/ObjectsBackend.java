@@ -161,7 +161,7 @@ public final class ObjectsBackend implements Backend {
         this.settings = settings;
         this.forgotten = Set.copyOf(forgotten);
         this.ledgers = ledgers;
-        this.drift = new DriftPolicy(storage);
+        this.drift = new DriftPolicy(storage, health::corrected);
         this.recognizer = new Recognizer(client, ledgers, hosts, health, storage, neighbours);
         this.translators = new Translators(translation, ledgers, adapters);
         this.changes = new ChangeApplier(
@@ -189,6 +189,12 @@ public final class ObjectsBackend implements Backend {
     @Override
     public List<dev.trimtab.model.Path> suspend(TargetId target, Configuration withheld) throws BackendException {
         return changes.suspend(target, withheld);
+    }
+
+    @Override
+    public List<dev.trimtab.model.Path> suspend(
+            TargetId target, Configuration restored, Set<dev.trimtab.model.Path> nodes) throws BackendException {
+        return changes.suspend(target, restored, nodes);
     }
 
     @Override
@@ -250,16 +256,18 @@ public final class ObjectsBackend implements Backend {
 
     @Override
     public Optional<EffectAnalyzer> effectAnalyzer() {
-        return translation
-                .effectAnalyzer()
-                .or(() -> client.hasDestructiveEffects()
-                        ? Optional.of(new ObjectEffects(client, ledgers, translators::of))
-                        : Optional.empty());
+        if (!client.hasDestructiveEffects() && client.decidesTakeOvers()) {
+            return translation.effectAnalyzer();
+        }
+        return Optional.of(new ObjectEffects(
+                new ObjectChanges(client, ledgers, translators::of),
+                translation.effectAnalyzer(),
+                new Lookout(client, ledgers, recognizer, health)));
     }
 
     @Override
     public Forecast forecast(TargetId target, Configuration before, Configuration after, boolean isUndo) {
-        return new ObjectEffects(client, ledgers, translators::of).forecast(target, before, after, isUndo);
+        return new ObjectChanges(client, ledgers, translators::of).forecast(target, before, after, isUndo);
     }
 
     @Override

@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
+import dev.trimtab.adapter.kit.ChangeInfo;
 import dev.trimtab.adapter.kit.Configuration;
 import dev.trimtab.adapter.kit.fake.FakeSystems;
 import dev.trimtab.model.TargetId;
@@ -23,8 +24,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -449,8 +453,17 @@ class ObjectsBackendTest {
         return (ObjectNode) house.at(pointer);
     }
 
+    /** The change has consent to take over the rooms and their lamps. */
     private void apply() throws BackendException {
-        backend.apply(HOUSE, new Configuration(house.deepCopy()));
+        Set<String> objects = house.findValuesAsText("name").stream()
+                .flatMap(name -> Stream.of(ONE, TWO)
+                        .flatMap(system ->
+                                Stream.of(ROOM, LAMP).map(kind -> new ObjectKey(kind, system, name).toString())))
+                .collect(Collectors.toSet());
+        backend.apply(
+                HOUSE,
+                new Configuration(house.deepCopy()),
+                new ChangeInfo(Optional.empty(), false, false, 0, Set.of(), false, false, objects));
     }
 
     private String status(URI system) {

@@ -1,6 +1,7 @@
 package dev.trimtab.adapter.kit.objects;
 
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** What the user of an adapter does and is told. The {@link Judge} gets nothing else, besides the system's records. */
@@ -43,6 +44,9 @@ sealed interface Told {
      * @param drift by record; null if it is not known
      */
     record Compared(@Nullable Map<String, String> drift) implements Told {}
+
+    /** The user has consented to effects, such as {@code delete a}. That lasts until all that waits is applied. */
+    record Consented(Set<String> effects) implements Told {}
 
     /** The user asks for a correction. It is over with the first answer that is not pending. */
     record Correcting() implements Told {}

@@ -8,6 +8,7 @@ import dev.trimtab.timeline.StagedChanges;
 import dev.trimtab.workflow.runtime.Instance;
 import dev.trimtab.workflow.runtime.WorkflowRun;
 import dev.trimtab.workflow.runtime.Workflows;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -55,11 +56,11 @@ record HistoryNotes(Workflows workflows, Verifications verifications, ReadServic
     }
 
     @Override
-    public boolean hasPassed(long transaction) {
+    public Optional<List<String>> passedWithout(Principal reader, long transaction) {
         return verifications
                 .find(transaction)
                 .filter(result -> result.outcome() == Verification.Outcome.PASSED)
-                .isPresent();
+                .map(result -> new HealthReport(reads, reader).blindSpots(result.blindSpots(), result.changed()));
     }
 
     @Override

@@ -2,7 +2,7 @@ package dev.trimtab.feature.sims;
 
 import static dev.trimtab.engine.json.Jackson.JSON;
 
-import dev.trimtab.core.authz.Check;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import dev.trimtab.core.log.Codec;
 import dev.trimtab.core.log.RecordChange;
 import dev.trimtab.core.log.RecordStore;
@@ -15,7 +15,6 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The SIM cards whose owners have reported them lost. A report belongs to the IMSI, so it outlasts a new name and a deletion. It ends when
@@ -25,16 +24,9 @@ final class LostReports {
     /** @param endedAt the revision that has given the card its service back; 0 before that */
     record Report(String owner, String time, long endedAt) {}
 
-    /**
-     * A lost card to which an automatic undo has given service.
-     *
-     * @param refusedBy the check that has refused its last suspension; null until one has
-     */
-    record Resumed(
-            String target,
-            String card,
-            String owner,
-            @Nullable Check refusedBy) {}
+    /** A lost card to which an automatic undo has given service. The records of release 0.9.0 have one more member. */
+    @JsonIgnoreProperties("refusedBy")
+    record Resumed(String target, String card, String owner) {}
 
     private final Table<Report> table;
     private final Table<Resumed> resumed;
@@ -82,8 +74,8 @@ final class LostReports {
     Optional<RecordChange> overruled(TargetId target, DataNode card, Path path) {
         return table.get(id(target, card))
                 .filter(report -> report.endedAt() == 0)
-                .map(report -> resumed.change(
-                        id(target, card), new Resumed(target.value(), path.toString(), report.owner(), null)));
+                .map(report ->
+                        resumed.change(id(target, card), new Resumed(target.value(), path.toString(), report.owner())));
     }
 
     boolean isOpen(TargetId target, DataNode card) {

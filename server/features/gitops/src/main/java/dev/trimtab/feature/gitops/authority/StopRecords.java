@@ -30,7 +30,7 @@ public record StopRecords(Authorities authorities) implements AdmissionCheck {
         }
         List<Path> changed = system.edits().stream().map(Edit::path).toList();
         if (!write.source().is(Trait.STOPS)) {
-            return new Verdict.Allow(authorities.overrides().endStops(changed));
+            return new Verdict.Allow(authorities.overrides().endStops(TargetId.SYSTEM, changed));
         }
         var authority = new Authority(TargetId.SYSTEM, authorities.repositories(write.system()), List.of());
         return new Verdict.Allow(changed.stream()
@@ -38,6 +38,7 @@ public record StopRecords(Authorities authorities) implements AdmissionCheck {
                 .map(path -> authorities
                         .overrides()
                         .beginStop(
+                                TargetId.SYSTEM,
                                 new RulePattern(path),
                                 write.command().principal().subject()))
                 .toList());
