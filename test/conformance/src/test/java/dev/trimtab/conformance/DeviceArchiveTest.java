@@ -179,7 +179,7 @@ class DeviceArchiveTest {
         run("delete", "-t", target, "/acl/rule[name=ntp]", "--yes", "--wait", "60");
         String spare = connect("spare-" + switches, "switch", "");
 
-        run("targets", "replace", target, "--with", spare, "--yes", "--allow-effects=resume", "--wait", "60");
+        run("targets", "replace", target, "--with", spare, "--yes", "--allow-effects=resume,interrupt", "--wait", "60");
 
         assertThat(onDevice(spare)).contains("ssh", "deny-all", "noc", "admin");
         assertThat(run("compare", "-t", target, "--with", spare)).contains("no difference");
@@ -309,7 +309,7 @@ class DeviceArchiveTest {
                             "spare",
                             "--yes",
                             "--allow-effects",
-                            "resume",
+                            "resume,interrupt",
                             "--wait",
                             "60");
 
@@ -553,14 +553,43 @@ class DeviceArchiveTest {
                                 "--with",
                                 spare,
                                 "--yes",
-                                "--allow-effects=delete,resume",
-                                "--wait",
-                                "60")
-                        .text())
-                .contains("deletes the account /users/user[name=factory]");
+                                "--allow-effects=delete,resume,interrupt", "--wait", "60").text()).contains("deletes the account /users/user[name=factory]");
 
         assertThat(run("compare", "-t", target, "--with", spare)).contains("no difference");
         assertThat(onDevice(spare)).contains("uplink", "leaf", "9000", "deny-all", "noc");
+    }
+
+    @Test
+    void exchangedNamesOfAReplacementEmptyNoDevice() {
+        for (int port = 2; port < 30; port++) {
+            device.configure(target, "/interfaces/interface[name=eth" + port + "]/mtu", "9000");
+        }
+        String spare = addSwitch("switch", "");
+        read(spare);
+        String had = onDevice(target);
+        long last = lastTransaction();
+
+        Program.Outcome exchanged = trimtab.run("targets", "replace", spare, "--with", target, "--yes", "--allow-effects=interrupt");
+        Program.Outcome ordered = trimtab.run("targets", "replace", target, "--with", spare, "--yes");
+
+        assertThat(exchanged.err()).contains("deletes most of the device's configuration", "--allow-effects");
+        assertThat(ordered.err()).contains("the addresses of " + target + ", which still answers");
+        assertThat(onDevice(target)).isEqualTo(had);
+        assertThat(lastTransaction()).as("nothing is imported").isEqualTo(last);
+    }
+
+    @Test
+    void deletionOfAnAccountNeedsConsentWhetherOrNotItIsManaged() {
+        String noc = "/users/user[name=noc]";
+        long last = lastTransaction();
+
+        assertThat(trimtab.run("delete", "-t", target, noc, "--import").err()).contains("deletes the account " + noc);
+        assertThat(lastTransaction()).as("nothing is imported").isEqualTo(last);
+        run("import", target, "--path", noc, "--yes");
+        assertThat(trimtab.run("delete", "-t", target, noc).err()).contains("deletes the account " + noc);
+
+        run("delete", "-t", target, noc, "--allow-effects=delete", "--wait", "60");
+        assertThat(onDevice(target)).doesNotContain("noc");
     }
 
     @Test
@@ -587,7 +616,7 @@ class DeviceArchiveTest {
         assertThat(run("compare", "-t", safe, "--with", twin))
                 .contains("contact")
                 .doesNotContain("not compared");
-        assertThat(olga.run("targets", "replace", safe, "--with", twin, "--yes", "--wait", "60")
+        assertThat(olga.run("targets", "replace", safe, "--with", twin, "--yes", "--allow-effects=interrupt", "--wait", "60")
                         .text())
                 .contains("you may not restore this secret: /system/contact");
         assertThat(onDevice(twin)).contains("first-secret", "1400");
