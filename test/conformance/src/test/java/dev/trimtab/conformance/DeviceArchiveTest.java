@@ -553,7 +553,11 @@ class DeviceArchiveTest {
                                 "--with",
                                 spare,
                                 "--yes",
-                                "--allow-effects=delete,resume,interrupt", "--wait", "60").text()).contains("deletes the account /users/user[name=factory]");
+                                "--allow-effects=delete,resume,interrupt",
+                                "--wait",
+                                "60")
+                        .text())
+                .contains("deletes the account /users/user[name=factory]");
 
         assertThat(run("compare", "-t", target, "--with", spare)).contains("no difference");
         assertThat(onDevice(spare)).contains("uplink", "leaf", "9000", "deny-all", "noc");
@@ -569,7 +573,8 @@ class DeviceArchiveTest {
         String had = onDevice(target);
         long last = lastTransaction();
 
-        Program.Outcome exchanged = trimtab.run("targets", "replace", spare, "--with", target, "--yes", "--allow-effects=interrupt");
+        Program.Outcome exchanged =
+                trimtab.run("targets", "replace", spare, "--with", target, "--yes", "--allow-effects=interrupt");
         Program.Outcome ordered = trimtab.run("targets", "replace", target, "--with", spare, "--yes");
 
         assertThat(exchanged.err()).contains("deletes most of the device's configuration", "--allow-effects");
@@ -616,7 +621,16 @@ class DeviceArchiveTest {
         assertThat(run("compare", "-t", safe, "--with", twin))
                 .contains("contact")
                 .doesNotContain("not compared");
-        assertThat(olga.run("targets", "replace", safe, "--with", twin, "--yes", "--allow-effects=interrupt", "--wait", "60")
+        assertThat(olga.run(
+                                "targets",
+                                "replace",
+                                safe,
+                                "--with",
+                                twin,
+                                "--yes",
+                                "--allow-effects=interrupt",
+                                "--wait",
+                                "60")
                         .text())
                 .contains("you may not restore this secret: /system/contact");
         assertThat(onDevice(twin)).contains("first-secret", "1400");
