@@ -66,14 +66,14 @@ public final class ChangeOutput extends Arguments {
 
     /** Makes a change and gives the exit code. A person at a terminal is asked first if it overwrites or destroys something. */
     public int make(ApiClient api, ApiRequest request, ChangeOptions options) throws IOException {
-        ApiChangeDto preview =
-                terminal.isInteractive() && !options.dryRun() && !options.yes() ? preview(api, request, options) : null;
-        if (preview != null && !options.allows(preview)) {
-            show(printer.harm(preview));
-            if (!agrees()) {
+        ApiChangeDto preview = (terminal.isInteractive() || options.yes()) && !options.dryRun()
+                ? preview(api, request, options)
+                : null;
+        if (preview != null && (options.yes() || !options.allows(preview))) {
+            show(options.yes() ? List.of() : printer.harm(preview));
+            if (!options.confirms(terminal, preview)) {
                 return ExitCode.REFUSED;
             }
-            options.agreeTo(preview);
         }
         return print(options.send(api, request), options);
     }
@@ -95,17 +95,11 @@ public final class ChangeOutput extends Arguments {
         }
     }
 
-    /** Asks whether to make the change that has been shown. */
-    boolean agrees() throws IOException {
-        boolean agrees = terminal.agrees("Make this change?");
-        if (!agrees) {
-            terminal.err().println("trimtab: nothing was changed");
-        }
-        return agrees;
-    }
-
     /** Prints the answer and gives the exit code. */
     public int print(Answer answer, ChangeOptions options) {
+        if (options.dryRun()) {
+            warn(terminal, answer); // a preview begins with what people will notice
+        }
         output.print(answer.body(), () -> {
             var change = ApiChangeDto.of(answer.body());
             return new Lines()
@@ -113,7 +107,9 @@ public final class ChangeOutput extends Arguments {
                     .addAll(options.dryRun() ? printer.wouldChange(change) : ChangeText.committed(change))
                     .toList();
         });
-        warn(terminal, answer);
+        if (!options.dryRun()) {
+            warn(terminal, answer);
+        }
         if (options.waits() && answer.pending()) {
             if (output.forPeople()) {
                 terminal.err()

@@ -132,8 +132,9 @@ class ReadBeforeWriteTest {
 
     @Test
     void unreadUndoThatCanWriteNothingDoesNotAdviseAnotherUndo() {
-        router.importAll();
-        CommitResult change = router.delivered(router.server.commit(delete("/net/rule[id=1]")));
+        router.set(PORT + "/mtu", "9000");
+        device.remove(PORT + "/mtu");
+        CommitResult change = router.delivered(router.server.commit(delete(PORT + "/mtu")));
         device.conceal();
 
         undoWithoutWaiting(change);

@@ -120,6 +120,18 @@ final class SdCoreClient implements SystemClient {
         return Kinds.ALL;
     }
 
+    /** A team moves its slices and groups here by configuring them under their names. */
+    @Override
+    public boolean decidesTakeOvers() {
+        return true;
+    }
+
+    /** With its keys, the core deletes the sequence numbers of a card. */
+    @Override
+    public boolean isRestorable(ObjectKind kind) {
+        return !kind.equals(Kinds.SIM_KEYS);
+    }
+
     @Override
     public void check(URI endpoint, List<WantedObject> puts, List<ObjectKey> deletes) throws BackendException {
         new CoreCheck(objects, endpoint, puts, deletes).run();
@@ -364,6 +376,35 @@ final class SdCoreClient implements SystemClient {
                     return object.with(body);
                 })
                 .toList();
+    }
+
+    /** The core has to show one of the wanted groups. Any other group may be somebody else's, so a card in it keeps its service. */
+    @Override
+    public Set<Path> suspendAsFound(URI core, List<WantedObject> wanted, ConfigNode configuration, Set<Path> nodes)
+            throws BackendException {
+        Set<ObjectKey> own = wanted.stream()
+                .map(WantedObject::key)
+                .filter(key -> key.kind().equals(Kinds.DEVICE_GROUP))
+                .collect(Collectors.toSet());
+        Map<String, Path> cards = SimCards.barredAmong(nodes, configuration);
+        Set<Path> suspended = new HashSet<>(cards.values());
+        boolean isRecognised = false;
+        for (String name : own.isEmpty() ? Set.<String>of() : objects.names(core, Kinds.DEVICE_GROUP)) {
+            var group = new ObjectKey(Kinds.DEVICE_GROUP, core, name);
+            JsonNode held = objects.read(group).orElse(MissingNode.getInstance());
+            Set<String> served = Bodies.imsis(held);
+            served.retainAll(cards.keySet());
+            isRecognised |= own.contains(group);
+            if (!own.contains(group)) {
+                served.forEach(imsi -> suspended.remove(cards.get(imsi)));
+            } else if (!served.isEmpty()) {
+                ObjectNode body = held.deepCopy();
+                body.withArrayProperty("imsis").removeIf(imsi -> served.contains(imsi.asText()));
+                attached().context().fence().check();
+                rewrite(group, body);
+            }
+        }
+        return isRecognised ? suspended : Set.of();
     }
 
     @Override

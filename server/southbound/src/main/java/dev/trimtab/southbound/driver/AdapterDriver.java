@@ -224,6 +224,7 @@ final class AdapterDriver implements Driver, AutoCloseable {
         boolean hasEffects = gate.blocks(next, gate.marks(goal));
         if (hasEffects) {
             var _ = sequence.mergeWithNext(next);
+            var _ = sendSuspensions(whole);
         }
         return new Event.Chosen(whole, goal, null, List.of(), null, hasEffects, false);
     }
@@ -235,8 +236,11 @@ final class AdapterDriver implements Driver, AutoCloseable {
     @Override
     public Attempt plan(Command.MakePlan command) throws BackendRefusedException, BackendUnavailableException {
         Goal goal = command.goal();
-        consent.require(goal);
-        DeliveryPlan plan = plan(goal);
+        List<String> takesOver = consent.require(goal, () -> sendSuspensions(goal));
+        if (goal.known().hasRefused()) {
+            var _ = sendSuspensions(goal);
+        }
+        DeliveryPlan plan = plan(goal, takesOver);
         BackendChange.Marks marks = plan.change().marks();
         boolean lacksPolicy =
                 backend.systems().isPresent() && goal.known().applied() == null && goal.isRepeated(context);
@@ -249,7 +253,19 @@ final class AdapterDriver implements Driver, AutoCloseable {
                 null);
     }
 
-    private DeliveryPlan plan(Goal goal) throws BackendRefusedException, BackendUnavailableException {
+    /** Returns whether a waiting suspension has arrived. */
+    private boolean sendSuspensions(Goal goal) {
+        try {
+            List<LoggedChange> arrived = new Suspensions(context, backend).send(goal.to());
+            results.arrived(arrived);
+            return !arrived.isEmpty();
+        } catch (BackendUnavailableException _) {
+            // The next round tries again. A failed suspension must not block the change that repairs its system.
+            return false;
+        }
+    }
+
+    private DeliveryPlan plan(Goal goal, List<String> takesOver) throws BackendRefusedException, BackendUnavailableException {
         // An adapter inside the server keeps no configuration from one session to the next.
         Route route = Route.of(
                 goal,
@@ -264,7 +280,7 @@ final class AdapterDriver implements Driver, AutoCloseable {
                                 new PlanOptions(goal.waiting().whole()),
                                 new DeviceReads(context.id(), backend));
         BackendChange change = sequence.attributed(plan.change(), goal);
-        return plan.with(backend.features().hasPreview() ? change.with(gate.marks(goal)) : change)
+        return plan.with(backend.features().hasPreview() ? change.with(gate.marks(goal).takingOver(takesOver)) : change)
                 .correcting(drift(goal), false);
     }
 
@@ -338,7 +354,7 @@ final class AdapterDriver implements Driver, AutoCloseable {
         BackendChange change = write.attempt().plan().change();
         Event.OfRound result = parts.sender().send(write, List.of(change), backend::set, Evidence::from);
         if (result instanceof Event.Accepted) {
-            consent.delivered();
+            consent.delivered(write.attempt().to());
             context.report().arbitration(backend.arbitrates());
             Optional.ofNullable(change.marks())
                     .ifPresent(marked -> gate.accepted(write.attempt().to(), marked));

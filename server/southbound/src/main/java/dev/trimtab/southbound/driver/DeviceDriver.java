@@ -72,7 +72,10 @@ public final class DeviceDriver implements Driver {
     /** The session in which the device's identity was last checked. */
     private long greeted;
 
-    /** The places for which the last plan was held back. */
+    /** Whether the last goal has lacked consent. Its parts must not be sent one by one then. */
+    private boolean isHeldBack;
+
+    /** The places at which the last plan has lacked the consent to overwrite. */
     private volatile List<Path> heldBack = List.of();
 
     DeviceDriver(Drivers.Parts parts, SetAside setAside, StartupSaver saver) {
@@ -247,17 +250,25 @@ public final class DeviceDriver implements Driver {
     @Override
     public Attempt plan(Command.MakePlan command) throws BackendRefusedException, BackendUnavailableException {
         Goal goal = command.goal();
+        DeliveryState state = context.state(goal.now());
+        List<LoggedChange> changes = goal.changes(context);
+        List<DestructiveEffect> lacking = new DeviceGate(state, backend).lacking(goal.to(), changes);
+        isHeldBack = !lacking.isEmpty();
+        if (isHeldBack) {
+            throw ConsentGate.refusal(lacking, "");
+        }
         try {
-            Attempt attempt = calls(context.state(goal.now())).plan(command, goal.changes(context), timer(goal));
+            Attempt attempt = calls(state).plan(command, changes, timer(goal));
             heldBack = List.of();
             return attempt;
         } catch (BackendRefusedException e) {
             heldBack = e.heldBack();
+ isHeldBack = !heldBack.isEmpty();
             throw e;
         }
     }
 
-    /** Returns the effects for which the device does not get its changes. Any thread may call it. */
+    /** Returns the work of others for which the last plan was held back. Any thread may call it. */
     List<DestructiveEffect> heldBack(TargetSnapshot present) {
         return heldBack.stream()
                 .map(place -> new DestructiveEffect(
@@ -431,8 +442,7 @@ public final class DeviceDriver implements Driver {
     public boolean isolate(Refusal refusal) {
         Goal goal = refusal.goal();
         try {
-            // The retry of a change that is set aside does not know its consent.
-            return isFinal(goal) && refusal.cause().heldBack().isEmpty() && setAside.refused(goal.to(), goal.steps(), refusal.reason());
+            return !isHeldBack && isFinal(goal) && setAside.refused(goal.to(), goal.steps(), refusal.reason());
         } catch (BackendUnavailableException _) {
             return false; // the refusal stands as a whole until the next try
         }

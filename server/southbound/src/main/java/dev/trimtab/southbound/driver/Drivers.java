@@ -1,6 +1,11 @@
 package dev.trimtab.southbound.driver;
 
+import dev.trimtab.core.command.Consent;
+import java.util.stream.Stream;
 import dev.trimtab.southbound.plan.HeldBack;
+import dev.trimtab.southbound.observe.DeviceLosses;
+import dev.trimtab.southbound.records.LoggedChange;
+import java.util.Map;
 import dev.trimtab.connections.proxy.Neighbours;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Lineage;
@@ -156,22 +161,34 @@ public final class Drivers implements AutoCloseable {
         }
     }
 
-    /** The effects for which a backend does not get a configuration, because nobody has allowed them. Empty if it cannot be asked. Blocks. */
+    /** The effects for which a correction needs consent, because nobody has allowed them. Empty if the backend cannot be asked. Blocks. */
     public List<DestructiveEffect> heldBack(TargetSnapshot present) {
+        List<LoggedChange> waiting =
+                context.log().between(context.sent().confirmed().map(TargetSnapshot::revision), present, Map.of());
         try {
-            return isAdapter() ? new ConsentGate(context, backend).lacking(present) : device.heldBack(present);
+            return isAdapter()
+                    ? new ConsentGate(context, backend).lacking(present, waiting)
+                    : Stream.concat(new DeviceGate(context.state(), backend).lacking(present, waiting).stream(), device.heldBack(present).stream()).toList();
         } catch (BackendRefusedException | BackendUnavailableException _) {
             return List.of(); // nothing is accepted then, so delivery goes on holding it back
         }
     }
 
     /** Lets delivery go on with the effects that {@link #heldBack} has named for this configuration. */
-    public void acceptEffects(TargetSnapshot present) {
+    public void acceptEffects(TargetSnapshot present, List<DestructiveEffect> effects) {
         if (isAdapter()) {
-            new ConsentGate(context, backend).accept(present);
+            new ConsentGate(context, backend).accept(present, effects);
         } else {
-            HeldBack.accept(context.state(), present);
+            context.records().consents().acceptUpTo(present.transaction());
+            if (Consent.to(effects).allows(DestructiveEffect.Kind.OVERWRITE)) {
+                HeldBack.accept(context.state(), present);
+            }
         }
+    }
+
+    /** Returns the effects of some deletions at a device. It reads the device only if they may be most of it. Blocks. */
+    public List<DestructiveEffect> effects(DeviceLosses losses) throws BackendUnavailableException {
+        return new DeviceGate(context.state(), backend).effects(losses, 0);
     }
 
     /** Whether a change is the undo of an adapter's import, which writes nothing. Does not block. */

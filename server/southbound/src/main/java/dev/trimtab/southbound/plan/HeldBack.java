@@ -1,5 +1,7 @@
 package dev.trimtab.southbound.plan;
 
+import dev.trimtab.core.command.NamedObjects;
+import dev.trimtab.southbound.records.LaterConsents;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.command.Consent;
@@ -30,12 +32,11 @@ import java.util.Set;
  * value, or a value in an entry that the plan deletes. Source: ADR 240.
  */
 public record HeldBack(DeliveryState state, Goal goal, DeliveryPlan plan) {
-    /** The id of the record with the transaction up to which a person has accepted such losses. */
-    private static final String ACCEPTED = "overwrite";
-
     /** Lets delivery go on with the changes up to a configuration. */
     public static void accept(DeliveryState state, TargetSnapshot upTo) {
-        state.records().accepted().put(ACCEPTED, Long.toString(upTo.transaction()));
+        LaterConsents consents = state.records().consents();
+        consents.delivered(upTo.transaction()); // the new acceptance includes the earlier ones
+        consents.add(new LaterConsents.Bound(upTo.transaction(), true, NamedObjects.NONE));
     }
 
     /** Refuses the plan if it lacks consent. The reason names both ways on. */
@@ -112,12 +113,12 @@ public record HeldBack(DeliveryState state, Goal goal, DeliveryPlan plan) {
                         .anyMatch(one -> Nodes.json(one, node.path()).equals(Optional.of(node.text())));
     }
 
-    /** An automatic undo never waits. It keeps the edited values, and may delete what its change has created. */
+    /** A suspension and an automatic undo never wait. Such an undo keeps the edited values, and may delete what its change has created. */
     private boolean isAllowed(LoggedChange change) {
         return change.lineage().consent().allows(DestructiveEffect.Kind.OVERWRITE)
                 || change.lineage().is(Lineage.Mark.KEEPS_DRIFT)
-                || change.transaction()
-                        <= state.records().accepted().get(ACCEPTED).map(Long::parseLong).orElse(0L);
+                || change.needsNoConsent()
+                || state.records().consents().all().stream().anyMatch(one -> one.isAcceptance() && change.transaction() <= one.transaction());
     }
 
     private boolean isAllowedLater(Node node, List<Replay.Saving> later) {

@@ -1,5 +1,8 @@
 package dev.trimtab.southbound.preview;
 
+import com.google.common.collect.Streams;
+import dev.trimtab.southbound.diff.Difference;
+import dev.trimtab.southbound.observe.DeviceLosses;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.Notices;
@@ -15,6 +18,7 @@ import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.backend.Remark;
 import dev.trimtab.southbound.control.BackendController;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.driver.BackendPreview;
@@ -58,6 +62,58 @@ public final class BackendEffects implements EffectSource {
     }
 
     @Override
+    public boolean mayHaveEffects(TargetSnapshot before, TargetSnapshot after, TargetChange change) {
+        return controllers.apply(before.target()).stream().anyMatch(one -> writesToDevice(one, change.lineage()))
+                && DeviceLosses.of(
+                                before,
+                                after,
+                                change.edits().stream()
+                                        .filter(TargetChange::mayDelete)
+                                        .map(Edit::path)
+                                        .toList())
+                        .mayNeedConsent();
+    }
+
+    /** A backend that has never answered may be an adapter, so delivery examines its changes. */
+    private static boolean writesToDevice(BackendController backend, Lineage lineage) {
+        return backend.isDevice()
+                && backend.status().contact() != null
+                && !backend.connection().isObserved()
+                && !lineage.isImportAt(backend.id().name());
+    }
+
+    private static List<DestructiveEffect> atDevice(
+            BackendController backend, TargetSnapshot before, TargetSnapshot after, Lineage lineage) {
+        if (!writesToDevice(backend, lineage)) {
+            return List.of();
+        }
+        var losses = DeviceLosses.of(before, after, Difference.paths(before, after));
+        try {
+            return losses.mayNeedConsent()
+                    ? backend.drivers()
+                            .orElseThrow(() -> new BackendUnavailableException("there is no connection"))
+                            .effects(losses)
+                    : List.of();
+        } catch (BackendUnavailableException e) {
+            return List.of(new DestructiveEffect(
+                    before.target(),
+                    backend.id().name(),
+                    "",
+                    DestructiveEffect.Kind.UNKNOWN,
+                    Path.ROOT,
+                    "cannot tell whether the change deletes most of the device: " + e.getMessage(),
+                    List.of(),
+                    true));
+        }
+    }
+
+    @Override
+    public boolean decidesTakeOvers(TargetId target, String backend) {
+        return controllers.apply(target).stream()
+                .anyMatch(one -> one.id().name().equals(backend) && one.adapter().decidesTakeOvers());
+    }
+
+    @Override
     public boolean hasUnknownBackend(TargetId target) {
         if (targets.backends(target).isEmpty()) {
             return false;
@@ -80,7 +136,8 @@ public final class BackendEffects implements EffectSource {
                         .isEmpty())
                 .filter(backend ->
                         lineage.isUndo() || !lineage.isImportAt(backend.id().name())) // the backend has that already
-                .flatMap(backend -> Stream.concat(
+                .flatMap(backend -> Streams.concat(
+                        atDevice(backend, before, after, lineage).stream(),
                         ask(backend, before, after, lineage.isUndo(), lineage.is(Lineage.Mark.TIMED)).stream(),
                         KnownDrift.of(backend).stream()
                                 .flatMap(drift -> drift.overwrittenBy(before, after, lineage).stream())))
@@ -109,17 +166,26 @@ public final class BackendEffects implements EffectSource {
     public List<DestructiveEffect> ofRemoval(TargetSnapshot present, boolean isUndo, boolean isUnconfirmed) {
         return controllers.apply(present.target()).stream()
                 .filter(backend -> backend.connection().deletesOnRemoval())
-                .flatMap(backend -> ask(backend, present, null, isUndo, isUnconfirmed).stream())
+                // The adapter still has what a waiting change has removed from the configuration.
+                .flatMap(backend -> Stream.concat(
+                                Stream.of(present),
+                                backend.confirmed()
+                                        .filter(given -> given.model().equals(present.model())
+                                                && !given.revision().equals(present.revision()))
+                                        .stream())
+                        .flatMap(held -> ask(backend, held, null, isUndo, isUnconfirmed).stream()))
+                .distinct()
                 .toList();
     }
 
     /** The effects of the changes that a backend has not confirmed yet. */
     public static List<DestructiveEffect> ofWaiting(BackendController backend, TargetSnapshot present) {
-        return backend.confirmed()
-                .filter(given -> given.model().equals(present.model()))
-                .map(given -> ask(backend, given, present, false, false))
-                .or(() -> backend.drivers().map(drivers -> drivers.heldBack(present)))
-                .orElse(List.of());
+        return Stream.concat(
+                        backend.confirmed().filter(given -> given.model().equals(present.model())).stream()
+                                .flatMap(given -> ask(backend, given, present, false, false).stream()),
+                        backend.drivers().stream().flatMap(drivers -> drivers.heldBack(present).stream()))
+                .distinct()
+                .toList();
     }
 
     @Override
@@ -230,7 +296,13 @@ public final class BackendEffects implements EffectSource {
                     ? forecast(controller, before, after, isUndo)
                     : Backend.Forecast.NONE;
             forecast.warnings().forEach(text -> warnings.add(target + ": " + text));
-            forecast.remarks()
+            if (forecast.remarks().stream().anyMatch(Remark::awaitsAttach)) {
+                warnings.add(
+                        target
+                                + ": Attached devices get this change when they attach again. Until then, their sessions last as they are.");
+            }
+            forecast.remarks().stream()
+                    .filter(one -> !one.awaitsAttach())
                     .forEach(one -> ineffective.add(new Notices.Ineffective(
                             target, one.path(), one.status().word(), one.reason(), one.enforced())));
         }
@@ -274,8 +346,7 @@ public final class BackendEffects implements EffectSource {
                             ? "; this backend gets the whole change only after the confirmation"
                             : "; this waits for the confirmation";
             return effects.stream()
-                    .map(one -> new DestructiveEffect(
-                            before.target(), name, one.system(), one.kind(), one.path(), one.text() + when))
+                    .map(one -> one.at(controller.id()).saying(one.text() + when))
                     .toList();
         } catch (BackendRefusedException | BackendUnavailableException e) {
             String text = "cannot tell what the change destroys: " + e.getMessage();

@@ -111,7 +111,11 @@ final class ChangeApplier {
     void apply(TargetId target, Configuration configuration, ChangeInfo info, Executor executor)
             throws BackendException {
         drift.set(target, info.reportsDrift());
-        drift.noteChange(target, info);
+        drift.noteChange(
+                target,
+                info,
+                client.convergesInBackground()
+                        && systems.all().stream().anyMatch(one -> one.system().isUnfinished(target)));
         recognizer.configure(target, configuration.json());
         client.forTarget(target).configure(ConfigNode.root(configuration.json()));
         if (client.convergesInBackground()) {
@@ -183,6 +187,27 @@ final class ChangeApplier {
         }
         if (!failing.isEmpty()) {
             throw new BackendUnavailableException("the suspensions are not in effect yet at " + failing);
+        }
+        return suspended;
+    }
+
+    /** An adapter in its own process has a current ledger. Any other has none after a restore, until it has accepted a configuration. */
+    List<Path> suspend(TargetId target, Configuration restored, Set<Path> nodes) throws BackendException {
+        if (hasAccepted(target)) {
+            return suspend(target, restored);
+        }
+        ConfigNode root = ConfigNode.root(restored.json());
+        SystemClient own = client.forTarget(target);
+        own.configure(root);
+        List<Path> suspended = new ArrayList<>();
+        for (var system : translators.of(target).preview(restored.json()).entrySet()) {
+            List<WantedObject> wanted = system.getValue().objects();
+            if (wanted.stream()
+                    .anyMatch(object ->
+                            nodes.stream().anyMatch(node -> node.parent().contains(object.origin())))) {
+                recognizer.require(target, system.getKey());
+                suspended.addAll(own.suspendAsFound(system.getKey(), wanted, root, nodes));
+            }
         }
         return suspended;
     }

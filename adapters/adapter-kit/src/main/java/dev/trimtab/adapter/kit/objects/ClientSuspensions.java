@@ -5,6 +5,7 @@ import dev.trimtab.adapter.kit.Inspector;
 import dev.trimtab.model.Path;
 import java.net.URI;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /** For a system that must take access away even while it refuses a change. Optional abilities of a {@link SystemClient}. */
@@ -15,6 +16,17 @@ public interface ClientSuspensions {
      */
     default List<WantedObject> withSuspensions(List<WantedObject> accepted, ConfigNode configuration) {
         return accepted;
+    }
+
+    /**
+     * Suspends some nodes after a restore, when no accepted objects are known. It reads the system, and leaves everything else as it is there.
+     *
+     * @param wanted the objects that the configuration asks of the system
+     * @return the nodes that this system is known to give no service now
+     */
+    default Set<Path> suspendAsFound(URI system, List<WantedObject> wanted, ConfigNode configuration, Set<Path> nodes)
+            throws BackendException {
+        return Set.of();
     }
 
     /** The nodes that a configuration suspends, and to which the accepted objects still give service. Calls no system. */

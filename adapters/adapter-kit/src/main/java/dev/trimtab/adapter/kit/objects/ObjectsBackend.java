@@ -192,6 +192,12 @@ public final class ObjectsBackend implements Backend {
     }
 
     @Override
+    public List<dev.trimtab.model.Path> suspend(
+            TargetId target, Configuration restored, Set<dev.trimtab.model.Path> nodes) throws BackendException {
+        return changes.suspend(target, restored, nodes);
+    }
+
+    @Override
     public List<Delivery> deliveries(TargetId target) {
         return changes.deliveries(target);
     }
@@ -250,16 +256,18 @@ public final class ObjectsBackend implements Backend {
 
     @Override
     public Optional<EffectAnalyzer> effectAnalyzer() {
-        return translation
-                .effectAnalyzer()
-                .or(() -> client.hasDestructiveEffects()
-                        ? Optional.of(new ObjectEffects(client, ledgers, translators::of))
-                        : Optional.empty());
+        if (!client.hasDestructiveEffects() && client.decidesTakeOvers()) {
+            return translation.effectAnalyzer();
+        }
+        return Optional.of(new ObjectEffects(
+                new ObjectChanges(client, ledgers, translators::of),
+                translation.effectAnalyzer(),
+                new Lookout(client, ledgers, recognizer, health)));
     }
 
     @Override
     public Forecast forecast(TargetId target, Configuration before, Configuration after, boolean isUndo) {
-        return new ObjectEffects(client, ledgers, translators::of).forecast(target, before, after, isUndo);
+        return new ObjectChanges(client, ledgers, translators::of).forecast(target, before, after, isUndo);
     }
 
     @Override

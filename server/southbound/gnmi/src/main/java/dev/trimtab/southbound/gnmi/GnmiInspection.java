@@ -65,11 +65,18 @@ final class GnmiInspection implements Inspection, Systems {
     }
 
     @Override
-    public boolean suspend(String configuration) throws BackendUnavailableException {
+    public List<Path> suspend(String configuration, List<Path> only) throws BackendUnavailableException {
         try {
-            return ask(Purpose.PURPOSE_SUSPEND, configuration).getDifferencesCount() > 0;
+            return differences(ask(InspectRequest.newBuilder()
+                            .setPurpose(Purpose.PURPOSE_SUSPEND)
+                            .setConfiguration(configuration)
+                            .addAllNodes(only.stream().map(Path::toString).toList())
+                            .build()))
+                    .stream()
+                    .map(Difference::path)
+                    .toList();
         } catch (BackendRefusedException _) {
-            return false; // an adapter need not know suspensions
+            return List.of(); // an adapter need not know suspensions
         }
     }
 
