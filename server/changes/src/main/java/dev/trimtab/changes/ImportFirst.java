@@ -2,8 +2,6 @@ package dev.trimtab.changes;
 
 import static java.util.Objects.requireNonNull;
 
-import java.util.function.Predicate;
-import dev.trimtab.core.command.DestructiveEffect;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import dev.trimtab.core.authz.Action;
@@ -11,6 +9,7 @@ import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.MistakesException;
 import dev.trimtab.core.command.Objection;
@@ -46,6 +45,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 

@@ -54,7 +54,8 @@ record Resolver(Kernel kernel, ChangeSets sets, WayBack wayBack, ImportFirst imp
     }
 
     private void requireNoIdleDelete(Change change, List<Operation> operations, Predicate<Operation> imports) {
-        if (operations.stream().anyMatch(Operation.Delete.class::isInstance) && earlier(change).isEmpty()) {
+        if (operations.stream().anyMatch(Operation.Delete.class::isInstance)
+                && earlier(change).isEmpty()) {
             importFirst.requireNoIdleDelete(change.principal(), operations, imports);
         }
     }

@@ -1,6 +1,5 @@
 package dev.trimtab.southbound;
 
-import dev.trimtab.southbound.records.PastCorrections;
 import dev.trimtab.claims.ClaimIndex;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.Source;
@@ -56,6 +55,7 @@ import dev.trimtab.southbound.preview.BackendEffects;
 import dev.trimtab.southbound.proxy.ProxyList;
 import dev.trimtab.southbound.records.ChangeLog;
 import dev.trimtab.southbound.records.Overwritten;
+import dev.trimtab.southbound.records.PastCorrections;
 import dev.trimtab.southbound.records.Results;
 import dev.trimtab.southbound.records.SentRevisionsByBackend;
 import dev.trimtab.southbound.state.InitialSync;

@@ -9,14 +9,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.trimtab.core.transaction.TestServer;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Consent;
+import dev.trimtab.core.command.ConsentRequiredException;
 import dev.trimtab.core.command.DestructiveEffect.Kind;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.log.TargetResult.Status;
-import dev.trimtab.core.command.ConsentRequiredException;
+import dev.trimtab.core.transaction.TestServer;
 import dev.trimtab.southbound.service.BackendCorrections.Access;
 import dev.trimtab.southbound.service.BackendCorrections.Request;
 import java.util.List;
@@ -53,7 +53,9 @@ class HeldBackTest {
 
     private void correctWithConsent() {
         var corrections = router.service().corrections();
-        assertThat(corrections.plan(TestServer.ADMIN, ROUTER, correction(Consent.NONE)).effects())
+        assertThat(corrections
+                        .plan(TestServer.ADMIN, ROUTER, correction(Consent.NONE))
+                        .effects())
                 .anyMatch(effect -> effect.kind() == Kind.OVERWRITE);
         assertThatThrownBy(() -> corrections.correct(TestServer.ADMIN, ROUTER, correction(Consent.NONE)))
                 .isInstanceOf(ConsentRequiredException.class);
@@ -175,13 +177,16 @@ class HeldBackTest {
         assertThat(router.drift()).isEmpty();
 
         assertThatThrownBy(() -> router.server.service().commit(new Command(TestServer.ADMIN, List.of(delete(FILTER)))))
-                .isInstanceOfSatisfying(ConsentRequiredException.class, refusal -> assertThat(refusal.effects())
-                        .anyMatch(effect -> effect.text().contains(FILTER + "/remark")));
+                .isInstanceOfSatisfying(
+                        ConsentRequiredException.class,
+                        refusal -> assertThat(refusal.effects())
+                                .anyMatch(effect -> effect.text().contains(FILTER + "/remark")));
     }
 
     @Test
     void automaticUndoKeepsAllOfANewEntryInWhichAColleagueHasEditedOurValue() {
-        CommitResult change = router.delivered(router.server.commit(update(FILTER, PERMIT), update("/net/host", "'r9'")));
+        CommitResult change =
+                router.delivered(router.server.commit(update(FILTER, PERMIT), update("/net/host", "'r9'")));
         device.configure(FILTER + "/verdict", json("'log'"));
 
         var _ = router.server.service().rollbacks().undo(TestServer.ADMIN, router.result(change));
@@ -204,6 +209,7 @@ class HeldBackTest {
 
     @Test
     void unreadUndoDeletesTheEntryThatItsChangeHasCreatedWhole() {
+        router.importAll();
         CommitResult change = router.set(FILTER, PERMIT);
         device.conceal();
 

@@ -1,13 +1,13 @@
 package dev.trimtab.southbound;
 
 import static dev.trimtab.southbound.ConfiguredRouter.PORT;
+import static dev.trimtab.southbound.ConfiguredRouter.delete;
 import static dev.trimtab.southbound.ConfiguredRouter.json;
 import static dev.trimtab.southbound.ConfiguredRouter.update;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import static dev.trimtab.southbound.ConfiguredRouter.delete;
 import com.google.common.collect.Maps;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
@@ -289,8 +289,7 @@ class ReadBeforeWriteTest {
         router.set(gone, "9000");
         device.remove(gone); // only a read can tell the undo whether it is still missing
         CommitResult earlier = router.set(TEXT, "'earlier'");
-        CommitResult change =
-                router.delivered(router.server.commit(delete(gone), update("/net/host", "'new'")));
+        CommitResult change = router.delivered(router.server.commit(delete(gone), update("/net/host", "'new'")));
         device.conceal();
         CommitResult undo = undoWithoutWaiting(change);
         router.awaitState("pending", WAITS, "the undo has written the earlier values");

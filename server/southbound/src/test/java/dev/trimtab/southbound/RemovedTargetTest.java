@@ -3,7 +3,6 @@ package dev.trimtab.southbound;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.trimtab.southbound.records.PastCorrections;
 import dev.trimtab.claims.Claims;
 import dev.trimtab.connections.proxy.Neighbours;
 import dev.trimtab.core.log.BackendId;
@@ -33,6 +32,7 @@ import dev.trimtab.southbound.records.BackendRecords;
 import dev.trimtab.southbound.records.ChangeLog;
 import dev.trimtab.southbound.records.LateSets;
 import dev.trimtab.southbound.records.Overwritten;
+import dev.trimtab.southbound.records.PastCorrections;
 import dev.trimtab.southbound.records.Results;
 import dev.trimtab.southbound.records.SentLease;
 import dev.trimtab.southbound.records.SentRevisions;

@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.trimtab.southbound.plan.shared.Removal;
 import com.google.common.base.Splitter;
 import dev.trimtab.claims.Claim;
 import dev.trimtab.claims.ClaimState;
@@ -33,6 +32,7 @@ import dev.trimtab.southbound.observe.DeviceReads;
 import dev.trimtab.southbound.plan.shared.Basis;
 import dev.trimtab.southbound.plan.shared.PlanOptions;
 import dev.trimtab.southbound.plan.shared.PriorState;
+import dev.trimtab.southbound.plan.shared.Removal;
 import dev.trimtab.southbound.plan.shared.SharedDeviceDiff;
 import dev.trimtab.southbound.records.DeviceMemory;
 import dev.trimtab.southbound.records.PriorValues;
@@ -322,7 +322,7 @@ class ServiceOrderTest {
                 new DeviceMemory(server.store(), BackendId.of(BOX)),
                 List.of(),
                 new PlanOptions(false),
-_ -> Removal.OF_OUR_VALUES);
+                _ -> Removal.OF_OUR_VALUES);
     }
 
     /** A colleague gives the device this order. The entries with capital letters are theirs. */

@@ -107,7 +107,8 @@ class SkippedNodesTest {
         router.device().reportJson(policy + "/term[id=a]", INACTIVE);
         manage(false);
 
-        assertThat(router.result(router.server.commit(delete(policy))).message()).contains("held back", policy);
+        assertThat(router.result(router.server.commit(delete(policy))).message())
+                .contains("held back", policy);
         assertThat(router.device().told()).isEmpty();
     }
 

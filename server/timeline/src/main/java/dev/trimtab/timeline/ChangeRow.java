@@ -1,6 +1,5 @@
 package dev.trimtab.timeline;
 
-import java.util.stream.Collectors;
 import dev.trimtab.contract.Dtos;
 import dev.trimtab.contract.transactions.HistoryRowDto;
 import dev.trimtab.contract.transactions.TransactionTargetDto;
@@ -17,6 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The row of one transaction, or of several that belong together. It is given them the newest first. For one thread. */
@@ -180,16 +180,23 @@ final class ChangeRow {
         TransactionTargetDto target = Objects.requireNonNull(worst);
         List<List<String>> passed = all.stream()
                 .filter(_ -> staged.isPresent() && target.statusOr("").equals("applied"))
-                .flatMap(one -> sources.stagedChanges().orElseThrow().passedWithout(sources.reader(), one.index()).stream())
+                .flatMap(one ->
+                        sources.stagedChanges().orElseThrow().passedWithout(sources.reader(), one.index()).stream())
                 .toList();
-        String unwatched = passed.stream().flatMap(List::stream).distinct().limit(UNWATCHED_MAX).collect(Collectors.joining(", and "));
+        String unwatched = passed.stream()
+                .flatMap(List::stream)
+                .distinct()
+                .limit(UNWATCHED_MAX)
+                .collect(Collectors.joining(", and "));
         String reason = target.reason() == null || targets.size() == 1
                 ? target.reason()
                 : target.target() + ": " + target.reason();
         if (!unwatched.isEmpty()) {
-            return row.withResult("applied").withReason("verified only in part: " + unwatched + (reason == null ? "" : "; " + reason));
+            return row.withResult("applied")
+                    .withReason("verified only in part: " + unwatched + (reason == null ? "" : "; " + reason));
         }
-        return row.withResult(passed.isEmpty() ? target.statusOr("committed") : "verified").withReason(reason);
+        return row.withResult(passed.isEmpty() ? target.statusOr("committed") : "verified")
+                .withReason(reason);
     }
 
     /** The problem of a staged change that has stopped for that reason names those targets already. */

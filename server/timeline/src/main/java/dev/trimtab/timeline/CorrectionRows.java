@@ -1,15 +1,15 @@
 package dev.trimtab.timeline;
 
-import dev.trimtab.engine.json.SecretKeys;
-import dev.trimtab.core.authz.Action;
-import dev.trimtab.core.read.VisibleTarget;
-import dev.trimtab.model.TargetId;
-import dev.trimtab.contract.transactions.HistoryRowDto;
-import dev.trimtab.core.log.history.HistoryFilter;
-import dev.trimtab.core.authz.Principal;
-import dev.trimtab.core.Kernel;
 import com.google.common.hash.Hashing;
+import dev.trimtab.contract.transactions.HistoryRowDto;
+import dev.trimtab.core.Kernel;
+import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.log.history.HistoryFilter;
+import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.records.PastCorrections;
 import java.nio.charset.StandardCharsets;
@@ -41,17 +41,23 @@ record CorrectionRows(Kernel kernel, Principal reader, HistoryFilter filter) {
 
     private static String position(PastCorrections.Past one) {
         return PastAlarms.position(Instant.ofEpochMilli(one.time())) + "z"
-                + Hashing.sha256().hashString(one.target(), StandardCharsets.UTF_8).toString().substring(0, 12);
+                + Hashing.sha256()
+                        .hashString(one.target(), StandardCharsets.UTF_8)
+                        .toString()
+                        .substring(0, 12);
     }
 
     private Optional<HistoryRowDto> row(PastCorrections.Past one) {
-        VisibleTarget target = kernel.reads().find(reader, Action.READ, new TargetId(one.target())).orElse(null);
+        VisibleTarget target = kernel.reads()
+                .find(reader, Action.READ, new TargetId(one.target()))
+                .orElse(null);
         if (target == null) {
             return Optional.empty();
         }
         List<Path> paths = one.paths().stream()
                 .map(Path::parse)
-                .filter(path -> Nodes.overlap(path, filter.path()) && (target.isWhole() || target.visibility().visible(path)))
+                .filter(path -> Nodes.overlap(path, filter.path())
+                        && (target.isWhole() || target.visibility().visible(path)))
                 .map(path -> SecretKeys.masked(target.model().root(), path))
                 .toList();
         int more = (target.isWhole() && filter.path().isRoot() ? one.count() : paths.size()) - NAMED_MAX;
@@ -59,7 +65,8 @@ record CorrectionRows(Kernel kernel, Principal reader, HistoryFilter filter) {
                 .limit(NAMED_MAX)
                 .map(Path::toString)
                 .collect(Collectors.joining(", ", "Correction of ", more > 0 ? " and " + more + " more" : ""));
-        return Optional.of(new HistoryRowDto(Timeline.CHANGE, Instant.ofEpochMilli(one.time()), what, List.of(one.target()), 1)
+        return Optional.of(new HistoryRowDto(
+                                Timeline.CHANGE, Instant.ofEpochMilli(one.time()), what, List.of(one.target()), 1)
                         .withWho(WHO)
                         .withResult("applied")
                         .withPage("/targets/" + one.target()))

@@ -1,9 +1,9 @@
 package dev.trimtab.timeline;
 
-import java.util.List;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.workflow.runtime.WorkflowRun;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /** Describes the changes that a workflow makes in waves or verifies. The history shows all transactions of one as one row. Thread-safe. */

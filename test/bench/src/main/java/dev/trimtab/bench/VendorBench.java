@@ -2,7 +2,6 @@ package dev.trimtab.bench;
 
 import static dev.trimtab.engine.json.Jackson.JSON;
 
-import java.util.regex.Pattern;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.fixtures.server.ServerProcess;
@@ -23,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -48,7 +48,10 @@ final class VendorBench extends gNMIGrpc.gNMIImplBase {
                 .get(0);
         running.findParents("_annotate").forEach(node -> ((ObjectNode) node).remove("_annotate"));
         configuration = running.toString();
-        Path definitions = yang.stream().filter(file -> file.endsWith("srl_nokia-features.yang")).findFirst().orElseThrow();
+        Path definitions = yang.stream()
+                .filter(file -> file.endsWith("srl_nokia-features.yang"))
+                .findFirst()
+                .orElseThrow();
         features = JSON.writeValueAsString(Pattern.compile("(?m)^ *feature ([\\w.-]+)")
                 .matcher(Files.readString(definitions))
                 .results()
@@ -178,8 +181,12 @@ final class VendorBench extends gNMIGrpc.gNMIImplBase {
         if (request.getType() == GetRequest.DataType.CONFIG) {
             all.addNotificationBuilder()
                     .addAllUpdate(Client.update("", "/", configuration).getUpdateList());
-        } else if (request.getPathList().stream().anyMatch(path -> path.getElemList().stream().anyMatch(one -> one.getName().equals("features")))) {
-            all.addNotificationBuilder().addAllUpdate(Client.update("", "/system/features", features).getUpdateList());
+        } else if (request.getPathList().stream()
+                .anyMatch(path -> path.getElemList().stream()
+                        .anyMatch(one -> one.getName().equals("features")))) {
+            all.addNotificationBuilder()
+                    .addAllUpdate(
+                            Client.update("", "/system/features", features).getUpdateList());
         }
         answer.onNext(all.build());
         answer.onCompleted();

@@ -175,7 +175,8 @@ class CheckSampleTest {
                 .as(description)
                 .isEqualTo(lines(expected.told().preview()));
 
-        JsonNode answer = clients.rest("POST", path + "?allow-effects=overwrite", body, "wait=60").body();
+        JsonNode answer = clients.rest("POST", path + "?allow-effects=overwrite", body, "wait=60")
+                .body();
         assertThat(answer.at("/targets/0/status").asText())
                 .as("%s: %s", description, answer)
                 .isEqualTo(expected.told().status());

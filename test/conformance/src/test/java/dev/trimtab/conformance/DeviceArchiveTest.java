@@ -3,10 +3,10 @@ package dev.trimtab.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.fixtures.demo.Clients;
 import dev.trimtab.fixtures.device.DeviceModel;
@@ -301,11 +301,24 @@ class DeviceArchiveTest {
             read(connect("spare", "spares", "", box.port()));
 
             Program.Outcome outcome = logIn("olga", PASSWORD)
-                    .run("targets", "replace", "burnt", "--with", "spare", "--yes", "--allow-effects", "resume", "--wait", "60");
+                    .run(
+                            "targets",
+                            "replace",
+                            "burnt",
+                            "--with",
+                            "spare",
+                            "--yes",
+                            "--allow-effects",
+                            "resume",
+                            "--wait",
+                            "60");
 
             assertThat(outcome.exit()).as(outcome.text()).isZero();
-            assertThat(box.configuration("spare").orElseThrow()).contains("22", "guest").doesNotContain("ann", "cy");
-            assertThat(outcome.text()).contains("an account is left out if its password cannot be restored", "user[name=ann]");
+            assertThat(box.configuration("spare").orElseThrow())
+                    .contains("22", "guest")
+                    .doesNotContain("ann", "cy");
+            assertThat(outcome.text())
+                    .contains("an account is left out if its password cannot be restored", "user[name=ann]");
         }
     }
 
@@ -316,14 +329,23 @@ class DeviceArchiveTest {
               list filter { key id; leaf id { type uint8; } leaf source { type string; } %s
                 leaf verdict { type string; mandatory true; } } } }""";
         ObjectNode upload = JsonNodeFactory.instance.objectNode();
-        upload.putArray("source").addObject().put("file-name", "filters.yang").put("text", yang.formatted("")).put("implemented", true);
+        upload.putArray("source")
+                .addObject()
+                .put("file-name", "filters.yang")
+                .put("text", yang.formatted(""))
+                .put("implemented", true);
         send("PUT", "/api/v1/models/filters/1.0.0", upload.toString());
         var larger = new YangSource("filters.yang", yang.formatted("leaf log { type boolean; }"), true);
         try (var box = SimulatedDevice.start(
                 LoadedModel.load(new ModelDescription(new ModelId("filters", "1.0.0"), "", List.of(larger))), 0)) {
             box.configure("wall", "/filters/title", "\"wall\"");
-            String then = read(connect("wall", "filters", "", box.port())).path("time").asText();
-            box.configure("wall", "/filters/filter[id=1]", "{\"source\": \"10.0.0.0/8\", \"verdict\": \"permit\", \"log\": true}");
+            String then = read(connect("wall", "filters", "", box.port()))
+                    .path("time")
+                    .asText();
+            box.configure(
+                    "wall",
+                    "/filters/filter[id=1]",
+                    "{\"source\": \"10.0.0.0/8\", \"verdict\": \"permit\", \"log\": true}");
 
             Clients.Answer refused = clients.rest("POST", "/api/v1/transactions", back("wall", then), "wait=60");
 
@@ -340,11 +362,16 @@ class DeviceArchiveTest {
 
         set("/system/targets/target[name=" + target + "]/connection", "{\"drift\": \"correct\"}");
 
-        await().untilAsserted(() -> assertThat(run("history", "-t", target).lines().skip(1).findFirst().orElseThrow())
+        await().untilAsserted(() -> assertThat(
+                        run("history", "-t", target).lines().skip(1).findFirst().orElseThrow())
                 .contains("drift policy", "applied", "Correction of " + MTU));
         assertThat(run("history", "-t", target, "--path", "/acl")).doesNotContain("Correction");
         JsonNode first = send("GET", "/api/v1/history?kind=change&limit=1&target=" + target, "");
-        assertThat(send("GET", "/api/v1/history?kind=change&target=" + target + "&before=" + first.path("next").asText(), "")
+        assertThat(send(
+                                "GET",
+                                "/api/v1/history?kind=change&target=" + target + "&before="
+                                        + first.path("next").asText(),
+                                "")
                         .toString())
                 .contains("Add interface eth1")
                 .doesNotContain("Correction");
@@ -352,14 +379,20 @@ class DeviceArchiveTest {
 
     @Test
     void whoeverMayChangeAllOfADeviceMaySaveAndTestIt() {
-        send("POST", "/api/v1/users", "{\"name\": \"rita\", \"password\": \"%s\", \"groups\": [\"reader\", \"operator@other\"]}".formatted(PASSWORD));
+        send(
+                "POST",
+                "/api/v1/users",
+                "{\"name\": \"rita\", \"password\": \"%s\", \"groups\": [\"reader\", \"operator@other\"]}"
+                        .formatted(PASSWORD));
         String save = "/system/targets/target[name=" + target + "]/save";
         Program olga = logIn("olga", PASSWORD);
         Program rita = logIn("rita", PASSWORD);
 
         assertThat(olga.run("call", "-t", "system", save).err()).contains("the server does not save this device");
         assertThat(olga.run("targets", "test", target).text()).contains("works").doesNotContain("may not");
-        assertThat(olga.run("call", "-t", "system", save.replace("save", "reboot")).err()).contains("may not call");
+        assertThat(olga.run("call", "-t", "system", save.replace("save", "reboot"))
+                        .err())
+                .contains("may not call");
         assertThat(rita.run("call", "-t", "system", save).err()).contains("may not call");
         assertThat(rita.run("targets", "test", target).err()).contains("may not call");
     }

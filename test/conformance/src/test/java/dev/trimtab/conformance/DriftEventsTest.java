@@ -88,7 +88,8 @@ class DriftEventsTest {
         device.configure("<clock><zone>experiment</zone></clock>");
         target.awaitWords("/api/v1/targets/" + target.name() + "/device?read=true", "experiment");
 
-        JsonNode change = clients.rest("PUT", target.url("/configuration"), "{\"host-name\":\"b\"}", "wait=60").body();
+        JsonNode change = clients.rest("PUT", target.url("/configuration"), "{\"host-name\":\"b\"}", "wait=60")
+                .body();
 
         assertThat(change.toString()).contains("applied", "somebody else has edited");
         assertThat(device.read("startup", "//host-name | //zone")).containsExactly("a");

@@ -114,7 +114,8 @@ class FirstExercisesTest {
                         .matcher(text)
                         .results()
                         .map(one -> one.group(1))
-                        .filter(name -> !Set.of("fpcx", "platform-imgmt", "platform-vsrl", "system-fips-mode").contains(name))
+                        .filter(name -> !Set.of("fpcx", "platform-imgmt", "platform-vsrl", "system-fips-mode")
+                                .contains(name))
                         .collect(Collectors.toSet());
             }
         }
@@ -208,7 +209,8 @@ class FirstExercisesTest {
             files("sr-linux")
                     .forEach(file -> announced.addSupportedModelsBuilder().setName("urn:x:" + module(file)));
             device.announce(announced.build());
-            device.listFeatures(JSON.writeValueAsString(model.description().features().get("srl_nokia-features")));
+            device.listFeatures(
+                    JSON.writeValueAsString(model.description().features().get("srl_nokia-features")));
 
             assertThat(imports("leaf", "sr-linux", device, ""))
                     .contains("modules: native", "--openconfig", "watched: ports", "LLDP")

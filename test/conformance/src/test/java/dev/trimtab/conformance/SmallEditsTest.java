@@ -173,15 +173,24 @@ class SmallEditsTest {
     void accountOfSomebodyElseIsDeletedOnlyWithAnImport() throws IOException {
         String guest = "/users/user[name=guest]";
         String withMore = body("delete", guest, "'import': false")
-                .replace("}]", "}, {\"operation\": \"update\", \"target\": \"" + target + "\", \"path\": \"/system/contact\", \"value\": \"noc\"}]");
-        for (String idle : List.of(body("delete", guest, "'import': false"), body("delete", guest + "/role", "'import': false"), withMore)) {
+                .replace(
+                        "}]",
+                        "}, {\"operation\": \"update\", \"target\": \"" + target
+                                + "\", \"path\": \"/system/contact\", \"value\": \"noc\"}]");
+        for (String idle : List.of(
+                body("delete", guest, "'import': false"),
+                body("delete", guest + "/role", "'import': false"),
+                withMore)) {
             Clients.Answer refused = clients.rest("POST", TRANSACTIONS, idle, "");
             assertThat(refused.status()).as("%s", refused).isEqualTo(409);
             assertThat(refused.body().path("detail").asText()).contains(guest, "--import");
             assertThat(refused.body().path("importable")).hasSize(1);
         }
         for (String nowhere : List.of("/users/user[name=nobody]", "/interfaces/interface[name=eth1]/description")) {
-            assertThat(change("delete", nowhere, "'import': false").path("changed").asBoolean()).isFalse();
+            assertThat(change("delete", nowhere, "'import': false")
+                            .path("changed")
+                            .asBoolean())
+                    .isFalse();
         }
         Clients.Answer missing =
                 clients.rest("DELETE", "/api/v1/targets/" + target + "/data?path=/users/user%5Bname=guest%5D", "", "");

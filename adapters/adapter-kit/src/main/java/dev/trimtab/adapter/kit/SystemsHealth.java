@@ -159,7 +159,8 @@ public final class SystemsHealth {
 
     /** Whether the last call to one of a target's systems has found it unreachable. */
     public synchronized boolean isUnreachable(TargetId target, URI system) {
-        Health health = targets.getOrDefault(target, Collections.emptySortedMap()).get(system);
+        Health health =
+                targets.getOrDefault(target, Collections.emptySortedMap()).get(system);
         return health != null && health.status() == SystemStatus.UNREACHABLE;
     }
 

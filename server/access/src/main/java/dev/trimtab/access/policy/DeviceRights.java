@@ -1,11 +1,10 @@
 package dev.trimtab.access.policy;
 
-import dev.trimtab.core.target.catalog.TargetCatalog;
 import dev.trimtab.core.authz.Action;
-import dev.trimtab.model.TargetId;
-import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.Authorizer;
+import dev.trimtab.core.authz.Principal;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -16,7 +15,8 @@ final class DeviceRights {
     private DeviceRights() {}
 
     static boolean mayCall(Authorizer authorizer, Principal principal, TargetId target, Path action) {
-        String name = action.elements().size() == 4 ? action.elements().get(2).keys().get("name") : null;
+        String name =
+                action.elements().size() == 4 ? action.elements().get(2).keys().get("name") : null;
         if (name == null
                 || !target.equals(TargetId.SYSTEM)
                 || !action.elements().get(1).name().equals("targets")
@@ -24,6 +24,7 @@ final class DeviceRights {
             return false;
         }
         return Stream.of(Action.READ, Action.WRITE, Action.CALL)
-                .allMatch(right -> authorizer.decide(principal, right, new TargetId(name)).allows(Path.ROOT));
+                .allMatch(right ->
+                        authorizer.decide(principal, right, new TargetId(name)).allows(Path.ROOT));
     }
 }

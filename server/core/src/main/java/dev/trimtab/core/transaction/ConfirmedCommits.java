@@ -15,7 +15,6 @@ import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Confirmation;
-import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.MistakesException;
 import dev.trimtab.core.command.RecordChangedException;
 import dev.trimtab.core.command.RollbackCommand;
@@ -52,7 +51,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -228,12 +226,7 @@ public final class ConfirmedCommits {
         own(id, transaction).ifPresent(stored -> {
             boolean isLate = stored.commit().failed() == null && isOverdue(stored);
             try {
-                undo(
-                        stored,
-                        Source.EXPIRY,
-                        TIMER,
-                        why,
-                        isUndone.or(_ -> isLate));
+                undo(stored, Source.EXPIRY, TIMER, why, isUndone.or(_ -> isLate));
             } catch (RecordChangedException _) {
                 settle(id, transaction, why, isUndone);
             }
@@ -552,12 +545,7 @@ public final class ConfirmedCommits {
         return undo(stored, source, by, why, _ -> true);
     }
 
-    private CommitResult undo(
-            Stored stored,
-            Source source,
-            Principal by,
-            String why,
-            Predicate<TargetId> isUndone) {
+    private CommitResult undo(Stored stored, Source source, Principal by, String why, Predicate<TargetId> isUndone) {
         List<RecordChange> removal = stored.removal(store);
         Transaction transaction = stored.commit()
                 .transaction(store)
@@ -578,7 +566,8 @@ public final class ConfirmedCommits {
             String comment = "transaction " + transaction.index() + " " + why;
             Command command = rollback.command(RollbackCommand.automatic(source, by, transaction.index(), comment));
             CommitResult result = transactions.commitUndo(
-                    command.withLineages(Map.copyOf(Maps.transformValues(command.lineages(), one -> one.keepingDrift(source))))
+                    command.withLineages(Map.copyOf(
+                                    Maps.transformValues(command.lineages(), one -> one.keepingDrift(source))))
                             .with(removal),
                     index -> recentIds.add(
                             index, stored.commit().id(), stored.commit().locked()));

@@ -1,10 +1,10 @@
 package dev.trimtab.core.transaction;
 
-import dev.trimtab.core.authz.Source;
 import com.google.common.collect.Maps;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.PolicyDecision.Access;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Confirmation;

@@ -19,7 +19,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -205,16 +204,15 @@ final class ModelAssembly {
         for (Copy copy : copiesOf(features.module()).stream().limit(1).toList()) {
             List<String> told = device.features().get(features.module());
             if (told == null) {
-                throw new IOException("the device does not show its features at " + features.path()
-                        + ", so its model cannot be built. Let the login read that path, or add the model yourself and name it with --model");
+                throw new IOException(
+                        "the device does not show its features at " + features.path()
+                                + ", so its model cannot be built. Let the login read that path, or add the model yourself and name it with --model");
             }
             ArrayNode enabled = model.withArrayProperty("features")
                     .addObject()
                     .put("module", features.module())
                     .putArray("enabled");
-            copy.links().features().stream()
-                    .filter(told::contains)
-                    .forEach(enabled::add);
+            copy.links().features().stream().filter(told::contains).forEach(enabled::add);
         }
     }
 

@@ -117,7 +117,9 @@ public record Evidence(
     }
 
     public TargetResult.Status status() {
-        if (!differing.isEmpty() || leftBehind.containsValue(LeftBehind.KEPT) || leftBehind.containsValue(LeftBehind.OF_OTHERS)) {
+        if (!differing.isEmpty()
+                || leftBehind.containsValue(LeftBehind.KEPT)
+                || leftBehind.containsValue(LeftBehind.OF_OTHERS)) {
             return TargetResult.Status.DIFFERS;
         }
         return !isUnread() && unknown.isEmpty() && leftBehind.values().stream().allMatch(LeftBehind.SHARED::equals)

@@ -1,6 +1,5 @@
 package dev.trimtab.southbound.archive;
 
-import dev.trimtab.southbound.records.DeviceMemory;
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hashing;
 import dev.trimtab.connections.Backoff;
@@ -24,6 +23,7 @@ import dev.trimtab.southbound.observe.DeviceReads;
 import dev.trimtab.southbound.observe.LastComparison;
 import dev.trimtab.southbound.observe.PresentTree;
 import dev.trimtab.southbound.records.BackendContext;
+import dev.trimtab.southbound.records.DeviceMemory;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -244,7 +244,8 @@ public final class Archiver {
                 new NextVersion(context, archive, read.given(), read.corrected())
                         .of(read.found(), backend.habits(), authors.and(recent))
                         .ifPresent(content -> {
-                            if (content.deviceEdits().stream().anyMatch(edit -> isUnmanaged(edit.path(), read.given()))) {
+                            if (content.deviceEdits().stream()
+                                    .anyMatch(edit -> isUnmanaged(edit.path(), read.given()))) {
                                 onEdit.run();
                             }
                             archive.add(context.id().target(), content);

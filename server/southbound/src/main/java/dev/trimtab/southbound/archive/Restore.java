@@ -97,8 +97,13 @@ public record Restore(
                 .filter(node ->
                         Nodes.at(present, node).size() < Nodes.at(after, node).size())
                 .toList();
-        return new Restore(imported, edits, ChangedPaths.outermost(managed), unrestored,
- Stream.concat(accounts(device, after).stream(), unreadable(device, found, edits)).toList());
+        return new Restore(
+                imported,
+                edits,
+                ChangedPaths.outermost(managed),
+                unrestored,
+                Stream.concat(accounts(device, after).stream(), unreadable(device, found, edits))
+                        .toList());
     }
 
     /** Whether an edit, which may be one of another model, can be made and taken back in a model. */
@@ -174,28 +179,37 @@ public record Restore(
         List<Instance> known = DeviceAccounts.of(goal);
         List<Path> open = unrestored.values().stream()
                 .filter(node -> Nodes.instance(goal.model(), node)
-                        .filter(at -> DeviceAccounts.isPassword(at.schema()) && goal.read(at.id()).isEmpty())
+                        .filter(at -> DeviceAccounts.isPassword(at.schema())
+                                && goal.read(at.id()).isEmpty())
                         .isPresent())
                 .flatMap(password -> known.stream()
                         .filter(account -> account.path().contains(password))
                         .findFirst()
                         .or(() -> Nodes.entityAround(goal.model(), password).filter(Instance::isEntry))
                         .stream())
-                .filter(account -> goal.read(account.id()).isPresent() && device.read(account.id()).isEmpty())
+                .filter(account -> goal.read(account.id()).isPresent()
+                        && device.read(account.id()).isEmpty())
                 .map(Instance::path)
                 .distinct()
                 .toList();
         unrestored.putAll("an account is left out if its password cannot be restored", open);
-        return Nodes.written(goal, open.stream().<Edit>map(account -> new Edit.Delete(account, "")).toList());
+        return Nodes.written(
+                goal,
+                open.stream().<Edit>map(account -> new Edit.Delete(account, "")).toList());
     }
 
     /** Returns the effects of deleting entries with nodes that cannot be imported. Such an entry goes whole. */
-    private static Stream<DestructiveEffect> unreadable(TargetSnapshot device, DeviceConfiguration found, List<Edit> edits) {
+    private static Stream<DestructiveEffect> unreadable(
+            TargetSnapshot device, DeviceConfiguration found, List<Edit> edits) {
         return edits.stream()
                 .filter(Edit.Delete.class::isInstance)
                 .map(Edit::path)
                 .filter(entry -> skipped(found).anyMatch(node -> Nodes.isWithin(node, entry)))
-                .map(entry -> effect(device, DestructiveEffect.Kind.OVERWRITE, "deletes nodes that no undo can give back, with the entry ", entry));
+                .map(entry -> effect(
+                        device,
+                        DestructiveEffect.Kind.OVERWRITE,
+                        "deletes nodes that no undo can give back, with the entry ",
+                        entry));
     }
 
     private static Stream<Path> skipped(DeviceConfiguration found) {

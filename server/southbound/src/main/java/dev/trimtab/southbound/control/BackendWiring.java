@@ -1,16 +1,16 @@
 package dev.trimtab.southbound.control;
 
-import dev.trimtab.southbound.driver.Drivers;
-import dev.trimtab.southbound.state.SystemHealth;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.southbound.apply.UnsavedEdits;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.ReadOnlyBackend;
+import dev.trimtab.southbound.driver.Drivers;
 import dev.trimtab.southbound.loop.Event;
 import dev.trimtab.southbound.runner.LoopListener;
 import dev.trimtab.southbound.runner.Runner;
 import dev.trimtab.southbound.state.ChangeWatcher;
 import dev.trimtab.southbound.state.Observation;
+import dev.trimtab.southbound.state.SystemHealth;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
@@ -63,8 +63,10 @@ record BackendWiring(BackendController of, Runner runner, UnsavedEdits unsavedEd
         List<SystemHealth> earlier = of.status().systems();
         of.submit(new Event.SystemsReported(systems));
         if (systems.stream().anyMatch(one -> earlier.stream().anyMatch(one::renews))) {
-            of.drivers().map(Drivers::parts).ifPresent(parts -> Thread.startVirtualThread(
-                    () -> of.shared().corrections().collect(parts.context(), parts.backend())));
+            of.drivers()
+                    .map(Drivers::parts)
+                    .ifPresent(parts -> Thread.startVirtualThread(
+                            () -> of.shared().corrections().collect(parts.context(), parts.backend())));
         }
     }
 

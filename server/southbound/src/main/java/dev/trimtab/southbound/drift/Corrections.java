@@ -1,19 +1,12 @@
 package dev.trimtab.southbound.drift;
 
-import dev.trimtab.core.target.TargetSnapshot;
-import dev.trimtab.southbound.observe.Correction;
-import dev.trimtab.southbound.observe.Observed;
-import dev.trimtab.southbound.backend.Systems;
-import dev.trimtab.southbound.backend.Backend;
-import dev.trimtab.southbound.records.BackendContext;
-import dev.trimtab.engine.failure.FailureException;
-import java.time.InstantSource;
-import dev.trimtab.southbound.records.PastCorrections;
 import com.google.common.collect.Lists;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.port.audit.Audit;
 import dev.trimtab.core.port.audit.AuditEvent;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.engine.schema.Instance;
@@ -22,11 +15,18 @@ import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.secret.SecretForms;
+import dev.trimtab.southbound.backend.Backend;
+import dev.trimtab.southbound.backend.Systems;
 import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.observe.Correction;
 import dev.trimtab.southbound.observe.HashedLeaves;
+import dev.trimtab.southbound.observe.Observed;
 import dev.trimtab.southbound.observe.ReportedDrift;
 import dev.trimtab.southbound.plan.Departures;
+import dev.trimtab.southbound.records.BackendContext;
 import dev.trimtab.southbound.records.Overwritten;
+import dev.trimtab.southbound.records.PastCorrections;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -63,10 +63,17 @@ public record Corrections(Audit audit, Principal timer, PastCorrections history,
         if (systems != null
                 && given != null
                 && backend.session() != 0
-                && Observed.of(() -> ReportedDrift.of(context, given, new Systems.Findings(systems.takeCorrections(), "")))
+                && Observed.of(() ->
+                                ReportedDrift.of(context, given, new Systems.Findings(systems.takeCorrections(), "")))
                         instanceof Observed.Compared done) {
             var hashed = new HashedLeaves(backend.habits(), context.connection().drift());
-            record(context.id(), given.model(), done.correctable(Correction.FORCED), null, hashed, AuditEvent.Outcome.DONE);
+            record(
+                    context.id(),
+                    given.model(),
+                    done.correctable(Correction.FORCED),
+                    null,
+                    hashed,
+                    AuditEvent.Outcome.DONE);
         }
     }
 

@@ -2,7 +2,6 @@ package dev.trimtab.southbound.driver;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.trimtab.southbound.plan.HeldBack;
 import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.schema.LoadedModel;
@@ -32,6 +31,7 @@ import dev.trimtab.southbound.observe.LastComparison;
 import dev.trimtab.southbound.observe.Observed;
 import dev.trimtab.southbound.plan.DeliveryPlan;
 import dev.trimtab.southbound.plan.DevicePlanner;
+import dev.trimtab.southbound.plan.HeldBack;
 import dev.trimtab.southbound.plan.route.Goal;
 import dev.trimtab.southbound.plan.route.Migrations;
 import dev.trimtab.southbound.records.DeliveryState;

@@ -263,7 +263,7 @@ public final class DeviceDriver implements Driver {
             return attempt;
         } catch (BackendRefusedException e) {
             heldBack = e.heldBack();
- isHeldBack = !heldBack.isEmpty();
+            isHeldBack = !heldBack.isEmpty();
             throw e;
         }
     }

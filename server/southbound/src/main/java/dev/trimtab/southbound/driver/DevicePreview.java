@@ -327,13 +327,14 @@ public final class DevicePreview {
                                 : "; it gets the configured one")
                         + ": " + before + " becomes " + after;
             case UNKNOWN ->
-                Nodes.isEntity(PathResolver.logged(present.model(), path)) && line.after().equals(NOTHING)
+                Nodes.isEntity(PathResolver.logged(present.model(), path))
+                                && line.after().equals(NOTHING)
                         ? " has values of others on the device, and is deleted with them"
                         : !node.text().isEmpty()
-                        ? " has another value on the device. An undo restores that, unless the device stores it as a hash"
-                        : configured == null
-                                ? " cannot be saved, so an undo will leave it as it is"
-                                : " was changed on the device, and cannot be saved";
+                                ? " has another value on the device. An undo restores that, unless the device stores it as a hash"
+                                : configured == null
+                                        ? " cannot be saved, so an undo will leave it as it is"
+                                        : " was changed on the device, and cannot be saved";
             case VALUE, ENTRY ->
                 (Mask.JSON.equals(before)
                                 ? " has another secret value on the device"

@@ -1,12 +1,7 @@
 package dev.trimtab.southbound.driver;
 
-import dev.trimtab.core.command.Consent;
-import java.util.stream.Stream;
-import dev.trimtab.southbound.plan.HeldBack;
-import dev.trimtab.southbound.observe.DeviceLosses;
-import dev.trimtab.southbound.records.LoggedChange;
-import java.util.Map;
 import dev.trimtab.connections.proxy.Neighbours;
+import dev.trimtab.core.command.Consent;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.TargetChange;
@@ -27,14 +22,19 @@ import dev.trimtab.southbound.hold.Hold;
 import dev.trimtab.southbound.hold.Holds;
 import dev.trimtab.southbound.loop.Traits;
 import dev.trimtab.southbound.observe.DeviceAccounts;
+import dev.trimtab.southbound.observe.DeviceLosses;
 import dev.trimtab.southbound.observe.Revocation;
 import dev.trimtab.southbound.plan.DeliveryPlan;
+import dev.trimtab.southbound.plan.HeldBack;
 import dev.trimtab.southbound.records.BackendContext;
+import dev.trimtab.southbound.records.LoggedChange;
 import dev.trimtab.southbound.state.Observation;
 import dev.trimtab.southbound.state.SystemsBehind;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Chooses the driver for a backend, by finding out whether it is a device or an adapter. No other step of delivery makes that distinction.
@@ -168,7 +168,10 @@ public final class Drivers implements AutoCloseable {
         try {
             return isAdapter()
                     ? new ConsentGate(context, backend).lacking(present, waiting)
-                    : Stream.concat(new DeviceGate(context.state(), backend).lacking(present, waiting).stream(), device.heldBack(present).stream()).toList();
+                    : Stream.concat(
+                                    new DeviceGate(context.state(), backend).lacking(present, waiting).stream(),
+                                    device.heldBack(present).stream())
+                            .toList();
         } catch (BackendRefusedException | BackendUnavailableException _) {
             return List.of(); // nothing is accepted then, so delivery goes on holding it back
         }

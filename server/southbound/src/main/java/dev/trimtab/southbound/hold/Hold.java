@@ -1,10 +1,10 @@
 package dev.trimtab.southbound.hold;
 
-import dev.trimtab.southbound.archive.Restore;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.archive.Restore;
 import dev.trimtab.southbound.backend.Advice;
 import dev.trimtab.southbound.hold.HoldRecord.Reading;
 import dev.trimtab.southbound.observe.Observed;

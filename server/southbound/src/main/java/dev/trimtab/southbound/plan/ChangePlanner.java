@@ -56,7 +56,9 @@ public record ChangePlanner(DeliveryState state, long term) {
         List<Node> ofOthers = diff.ofOthers();
         return new DeliveryPlan(
                 diff.change(term),
-                own.saving(restoration, diff.takenFromOthers(), reads).keeping(diff.keptDrift()).between(List.of(), ofOthers, List.of(), List.of()),
+                own.saving(restoration, diff.takenFromOthers(), reads)
+                        .keeping(diff.keptDrift())
+                        .between(List.of(), ofOthers, List.of(), List.of()),
                 ChangedPaths.outermost(
                         Stream.concat(diff.places().stream(), ofOthers.stream().map(Node::path))
                                 .toList()),

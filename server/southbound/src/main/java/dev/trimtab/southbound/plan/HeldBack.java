@@ -1,15 +1,15 @@
 package dev.trimtab.southbound.plan;
 
-import dev.trimtab.core.command.NamedObjects;
-import dev.trimtab.southbound.records.LaterConsents;
-import dev.trimtab.engine.schema.PathResolver;
-import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.command.Consent;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Lineage;
+import dev.trimtab.core.command.NamedObjects;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.Advice;
 import dev.trimtab.southbound.backend.BackendRefusedException;
+import dev.trimtab.southbound.diff.ChangedPaths;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.plan.nodes.ChangedNodes;
 import dev.trimtab.southbound.plan.route.Goal;
@@ -17,11 +17,11 @@ import dev.trimtab.southbound.plan.route.Route;
 import dev.trimtab.southbound.plan.undo.Replay;
 import dev.trimtab.southbound.records.DeliveryState;
 import dev.trimtab.southbound.records.DeviceMemory;
+import dev.trimtab.southbound.records.LaterConsents;
 import dev.trimtab.southbound.records.LoggedChange;
 import dev.trimtab.southbound.records.Overwritten.Kind;
 import dev.trimtab.southbound.records.Overwritten.Node;
 import dev.trimtab.southbound.state.StateReport;
-import dev.trimtab.southbound.diff.ChangedPaths;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -41,7 +41,8 @@ public record HeldBack(DeliveryState state, Goal goal, DeliveryPlan plan) {
 
     /** Refuses the plan if it lacks consent. The reason names both ways on. */
     public void require() throws BackendRefusedException {
-        List<Replay.Saving> savings = plan.change().isEmpty() ? List.of() : plan.restoration().savings();
+        List<Replay.Saving> savings =
+                plan.change().isEmpty() ? List.of() : plan.restoration().savings();
         List<Path> lost = new ArrayList<>();
         boolean mayHaveArrived = false;
         for (int i = 0; i < savings.size(); i++) {
@@ -65,8 +66,11 @@ public record HeldBack(DeliveryState state, Goal goal, DeliveryPlan plan) {
         return BackendRefusedException.advising(
                         "the change is held back, because it would destroy what somebody else has set at the device: "
                                 + StateReport.listed(lost) + ". To keep that, "
-                                + (mayHaveArrived ? "import it with 'trimtab import " + target + " --path'" : "undo the change")
-                                + ". To overwrite it, run: trimtab drift " + target + " --correct --" + Consent.OPTION + " "
+                                + (mayHaveArrived
+                                        ? "import it with 'trimtab import " + target + " --path'"
+                                        : "undo the change")
+                                + ". To overwrite it, run: trimtab drift " + target + " --correct --" + Consent.OPTION
+                                + " "
                                 + DestructiveEffect.Kind.OVERWRITE,
                         mayHaveArrived ? Advice.IMPORT : Advice.UNDO,
                         Advice.CORRECT)
@@ -74,10 +78,12 @@ public record HeldBack(DeliveryState state, Goal goal, DeliveryPlan plan) {
     }
 
     private boolean needsConsent(Node node, LoggedChange change) {
-        boolean overwritesDrift = state.policy().correctsDrift() || goal.waiting().whole();
+        boolean overwritesDrift =
+                state.policy().correctsDrift() || goal.waiting().whole();
         if (isInDeletedEntry(node) && (isEntry(node) || !isManaged(node, change))) {
             // At an exclusive device, what others add is drift. A node that an import skips is not.
-            boolean hasSkipped = plan.reads().foreign().stream().anyMatch(one -> Nodes.isWithin(one.path(), node.path()));
+            boolean hasSkipped =
+                    plan.reads().foreign().stream().anyMatch(one -> Nodes.isWithin(one.path(), node.path()));
             return (hasSkipped || !(state.policy().isExclusive() && overwritesDrift))
                     && !Nodes.isWithin(node.path(), Set.copyOf(state.memory().paths(DeviceMemory.Kind.ADDED)));
         }
@@ -118,7 +124,8 @@ public record HeldBack(DeliveryState state, Goal goal, DeliveryPlan plan) {
         return change.lineage().consent().allows(DestructiveEffect.Kind.OVERWRITE)
                 || change.lineage().is(Lineage.Mark.KEEPS_DRIFT)
                 || change.needsNoConsent()
-                || state.records().consents().all().stream().anyMatch(one -> one.isAcceptance() && change.transaction() <= one.transaction());
+                || state.records().consents().all().stream()
+                        .anyMatch(one -> one.isAcceptance() && change.transaction() <= one.transaction());
     }
 
     private boolean isAllowedLater(Node node, List<Replay.Saving> later) {

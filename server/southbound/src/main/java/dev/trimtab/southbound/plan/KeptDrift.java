@@ -37,7 +37,8 @@ record KeptDrift(DeliveryState state, Route route, Set<Path> restoredOrders, Dev
         List<Node> kept = new ArrayList<>();
         for (LoggedChange change : changes) {
             kept.removeIf(node -> change.edits().stream().anyMatch(edit -> Nodes.overlap(edit.path(), node.path())));
-            if (change.lineage().is(Lineage.Mark.KEEPS_DRIFT) && !(state.policy().isExclusive() && state.policy().correctsDrift())) {
+            if (change.lineage().is(Lineage.Mark.KEEPS_DRIFT)
+                    && !(state.policy().isExclusive() && state.policy().correctsDrift())) {
                 kept.addAll(atUndo(change));
             }
         }
@@ -91,7 +92,8 @@ record KeptDrift(DeliveryState state, Route route, Set<Path> restoredOrders, Dev
     /** Returns a kept node with all of the entry that the undo would delete around it, since no part of that entry may stay alone. */
     private Stream<Node> withItsEntry(Node kept, TargetSnapshot shown) {
         return Stream.iterate(kept.path().parent(), path -> !path.isRoot(), Path::parent)
-                .filter(path -> Nodes.isEntity(at(path)) && Nodes.at(route.to(), path).isEmpty())
+                .filter(path ->
+                        Nodes.isEntity(at(path)) && Nodes.at(route.to(), path).isEmpty())
                 .reduce((_, outer) -> outer)
                 .map(entry -> new ChangedNodes(Nodes.empty(shown), shown, List.of(entry), _ -> false).values().stream())
                 .orElseGet(() -> Stream.of(kept));

@@ -29,7 +29,8 @@ public record OwnEntries(DeliveryState state, TargetSnapshot like) {
     /** Whether a configured entry is Trimtab's before a transaction. It counts as that if the log no longer tells. */
     public boolean contains(Path entry, long transaction) {
         if (state.records().partial().paths().contains(entry)
-                || state.records().prior().read().keySet().stream().anyMatch(node -> Nodes.isWithin(node.path(), entry))) {
+                || state.records().prior().read().keySet().stream()
+                        .anyMatch(node -> Nodes.isWithin(node.path(), entry))) {
             return false;
         }
         for (var log = state.history().before(transaction).iterator(); log.hasNext(); ) {
@@ -41,11 +42,13 @@ public record OwnEntries(DeliveryState state, TargetSnapshot like) {
                 return true;
             }
             List<Node> saved = state.history().overwritten(change.revision()).orElse(List.of());
-            if (saved.stream().anyMatch(node -> node.kind() == Kind.ENTRY && node.path().equals(entry))) {
+            if (saved.stream()
+                    .anyMatch(node -> node.kind() == Kind.ENTRY && node.path().equals(entry))) {
                 return false;
             }
             ChangedNodes changed = around(change, entry);
-            if (Nodes.at(changed.before(), entry).isEmpty() && !Nodes.at(changed.after(), entry).isEmpty()) {
+            if (Nodes.at(changed.before(), entry).isEmpty()
+                    && !Nodes.at(changed.after(), entry).isEmpty()) {
                 return true;
             }
         }
@@ -78,7 +81,9 @@ public record OwnEntries(DeliveryState state, TargetSnapshot like) {
 
     /** Says what some waiting changes mean for a deleted entry in which others have values. */
     Removal removal(Path entry, List<LoggedChange> changes) {
-        LoggedChange change = deletion(entry, changes).filter(one -> !one.isImportAt(state.id())).orElse(null);
+        LoggedChange change = deletion(entry, changes)
+                .filter(one -> !one.isImportAt(state.id()))
+                .orElse(null);
         if (change == null) {
             return Removal.OF_OUR_VALUES;
         }

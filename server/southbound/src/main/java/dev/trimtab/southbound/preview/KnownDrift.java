@@ -1,10 +1,5 @@
 package dev.trimtab.southbound.preview;
 
-import dev.trimtab.southbound.plan.OwnEntries;
-import java.util.function.Predicate;
-import java.util.HashMap;
-import java.util.Map;
-import dev.trimtab.model.Path;
 import com.google.common.base.Ascii;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Lineage;
@@ -12,14 +7,19 @@ import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.schema.HeldSecrets;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.model.Path;
 import dev.trimtab.southbound.control.BackendController;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.diff.UserOrder;
 import dev.trimtab.southbound.drift.Drift;
+import dev.trimtab.southbound.plan.OwnEntries;
 import dev.trimtab.southbound.records.ChangeLog;
 import dev.trimtab.southbound.records.ManagementPolicy;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds the values of others that a change overwrites, from the last comparison of one backend. It reads no backend. Source: ADR 168. */
@@ -30,9 +30,10 @@ record KnownDrift(BackendController backend, Drift drift) {
     static Optional<KnownDrift> of(BackendController backend) {
         return backend.findings()
                 .flatMap(found -> found.last().drift())
-                .filter(drift -> (drift.count() > 0 && !corrects(backend)) || !drift.additions().isEmpty())
-                .filter(_ -> !backend.connection().isObserved()
-                        && !backend.hold().isOn())
+                .filter(drift -> (drift.count() > 0 && !corrects(backend))
+                        || !drift.additions().isEmpty())
+                .filter(_ ->
+                        !backend.connection().isObserved() && !backend.hold().isOn())
                 .map(drift -> new KnownDrift(backend, drift));
     }
 
@@ -46,25 +47,35 @@ record KnownDrift(BackendController backend, Drift drift) {
                 || lineage.isImportAt(backend.id().name())) {
             return List.of();
         }
-        return Stream.concat(corrects(backend) ? Stream.empty() : ofDrift(before, after, lineage), ofAdditions(before, after))
+        return Stream.concat(
+                        corrects(backend) ? Stream.empty() : ofDrift(before, after, lineage),
+                        ofAdditions(before, after))
                 .toList();
     }
 
     /** Returns an effect for each value that others have added to an entry of ours which the change deletes. */
     private Stream<DestructiveEffect> ofAdditions(TargetSnapshot before, TargetSnapshot after) {
         Map<Path, Boolean> isOwn = new HashMap<>();
-        Predicate<Path> goesWhole = entry -> isOwn.computeIfAbsent(entry, _ -> backend.drivers().stream()
-                .anyMatch(drivers -> new OwnEntries(drivers.parts().context().state(), before).contains(entry, Long.MAX_VALUE)));
+        Predicate<Path> goesWhole = entry -> isOwn.computeIfAbsent(
+                entry,
+                _ -> backend.drivers().stream()
+                        .anyMatch(drivers -> new OwnEntries(
+                                        drivers.parts().context().state(), before)
+                                .contains(entry, Long.MAX_VALUE)));
         return drift.additions().stream()
                 .map(Edit::path)
                 .filter(added -> before.model().equals(after.model())
                         && Nodes.isKnown(before.model(), added)
                         && Nodes.at(before, added).isEmpty()
                         && Nodes.entityAround(before.model(), added)
-                                .filter(entry -> before.read(entry.id()).isPresent() && after.read(entry.id()).isEmpty())
+                                .filter(entry -> before.read(entry.id()).isPresent()
+                                        && after.read(entry.id()).isEmpty())
                                 .filter(entry -> goesWhole.test(entry.path()))
                                 .isPresent())
-                .map(added -> effect(before, added, "deletes " + before.masked(added.toString()) + ", which somebody has added at the backend"));
+                .map(added -> effect(
+                        before,
+                        added,
+                        "deletes " + before.masked(added.toString()) + ", which somebody has added at the backend"));
     }
 
     private Stream<DestructiveEffect> ofDrift(TargetSnapshot before, TargetSnapshot after, Lineage lineage) {
@@ -130,6 +141,7 @@ record KnownDrift(BackendController backend, Drift drift) {
     }
 
     private DestructiveEffect effect(TargetSnapshot before, Path place, String text) {
-        return new DestructiveEffect(before.target(), backend.id().name(), "", DestructiveEffect.Kind.OVERWRITE, place, text);
+        return new DestructiveEffect(
+                before.target(), backend.id().name(), "", DestructiveEffect.Kind.OVERWRITE, place, text);
     }
 }

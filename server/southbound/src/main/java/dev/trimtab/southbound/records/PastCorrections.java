@@ -1,12 +1,12 @@
 package dev.trimtab.southbound.records;
 
-
 import static dev.trimtab.engine.json.Jackson.JSON;
+
+import dev.trimtab.core.log.Codec;
 import dev.trimtab.core.log.RecordStore;
 import dev.trimtab.core.log.Table;
-import dev.trimtab.core.log.Codec;
-import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -84,7 +84,9 @@ public record BackendImports(Backends backends, ReadService reads, TransactionSe
                             "the device identity check has found another device at this address. To adopt its configuration, name the target instead of using a selector")
                     .asException();
         }
-        backends.of(target).forEach(one -> one.hold().requireAdoptable(one.log(), visible.view().snapshot()));
+        backends.of(target)
+                .forEach(one ->
+                        one.hold().requireAdoptable(one.log(), visible.view().snapshot()));
         if (backends.isObserved(target)) {
             return wholeAdoption(principal, target, takesReset);
         }
@@ -139,9 +141,12 @@ public record BackendImports(Backends backends, ReadService reads, TransactionSe
             requireOwn(source);
             if (!source.isDevice()
                     && !source.adapter().decidesTakeOvers()
-                    && !reads.authorizer().decide(principal, Action.TAKE_OVER, target).allows(Path.ROOT)) {
-                throw new Failure.Denied("an import from this adapter takes over what others have made. That needs the right take-over, which "
-                                + principal.subject() + " lacks")
+                    && !reads.authorizer()
+                            .decide(principal, Action.TAKE_OVER, target)
+                            .allows(Path.ROOT)) {
+                throw new Failure.Denied(
+                                "an import from this adapter takes over what others have made. That needs the right take-over, which "
+                                        + principal.subject() + " lacks")
                         .asException();
             }
         });

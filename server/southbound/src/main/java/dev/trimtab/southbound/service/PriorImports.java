@@ -1,7 +1,5 @@
 package dev.trimtab.southbound.service;
 
-import dev.trimtab.core.read.VisibleTarget;
-import java.util.TreeMap;
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Sets;
@@ -12,6 +10,7 @@ import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.read.ReadService;
+import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.engine.failure.Failure;
@@ -35,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -174,13 +174,17 @@ public record PriorImports(Backends backends, ReadService reads, TransactionServ
      * delete that comes with a new value for its node does not count.
      */
     public List<Operation> idleDeletes(Principal principal, List<Operation> all, Predicate<Operation> counts) {
-        Map<TargetId, List<Operation>> byTarget = all.stream().collect(Collectors.groupingBy(Operation::target, TreeMap::new, Collectors.toList()));
+        Map<TargetId, List<Operation>> byTarget =
+                all.stream().collect(Collectors.groupingBy(Operation::target, TreeMap::new, Collectors.toList()));
         return byTarget.entrySet().stream()
-                .filter(own -> own.getValue().stream().anyMatch(Operation.Delete.class::isInstance) && device(own.getKey()).isPresent())
-                .gather(Gatherers.mapConcurrent(TARGETS_AT_ONCE, own -> device(own.getKey())
-                        .flatMap(device -> reads.find(principal, Action.READ, own.getKey())
-                                .map(reader -> idleDeletes(device, reader, own.getValue(), counts)))
-                        .orElse(List.of())))
+                .filter(own -> own.getValue().stream().anyMatch(Operation.Delete.class::isInstance)
+                        && device(own.getKey()).isPresent())
+                .gather(Gatherers.mapConcurrent(
+                        TARGETS_AT_ONCE,
+                        own -> device(own.getKey())
+                                .flatMap(device -> reads.find(principal, Action.READ, own.getKey())
+                                        .map(reader -> idleDeletes(device, reader, own.getValue(), counts)))
+                                .orElse(List.of())))
                 .flatMap(List::stream)
                 .toList();
     }
@@ -188,12 +192,20 @@ public record PriorImports(Backends backends, ReadService reads, TransactionServ
     private List<Operation> idleDeletes(
             BackendController device, VisibleTarget reader, List<Operation> own, Predicate<Operation> counts) {
         TargetSnapshot present = reader.view().snapshot();
-        List<Operation> deletes = own.stream().filter(one -> one instanceof Operation.Delete && counts.test(one)).toList();
+        List<Operation> deletes = own.stream()
+                .filter(one -> one instanceof Operation.Delete && counts.test(one))
+                .toList();
         List<Operation> absent = ResolvedEdit.all(deletes, present).stream()
-                .filter(edit -> (Nodes.isEntity(edit.at()) || Nodes.isValue(edit.at().schema()))
+                .filter(edit -> (Nodes.isEntity(edit.at())
+                                || Nodes.isValue(edit.at().schema()))
                         && present.read(edit.at().id()).isEmpty()
-                        && device.sent().stream().allMatch(sent -> Nodes.at(sent, edit.at().path()).isEmpty())
-                        && own.stream().noneMatch(other -> other.value() != null && Nodes.isWithin(other.path(), edit.operation().path())))
+                        && device.sent().stream()
+                                .allMatch(
+                                        sent -> Nodes.at(sent, edit.at().path()).isEmpty())
+                        && own.stream()
+                                .noneMatch(other -> other.value() != null
+                                        && Nodes.isWithin(
+                                                other.path(), edit.operation().path())))
                 .map(ResolvedEdit::operation)
                 .toList();
         if (absent.isEmpty()) {

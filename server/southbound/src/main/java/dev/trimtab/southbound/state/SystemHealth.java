@@ -1,6 +1,5 @@
 package dev.trimtab.southbound.state;
 
-import java.util.Objects;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.core.port.alarm.Finding;
@@ -8,6 +7,7 @@ import dev.trimtab.core.port.alarm.Severity;
 import dev.trimtab.core.read.DataNode;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -100,7 +100,10 @@ public record SystemHealth(
 
     /** Whether a system that was in sync is so since a later time. An adapter tells in that way that it has corrected drift. */
     public boolean renews(SystemHealth earlier) {
-        return name.equals(earlier.name) && status == Status.IN_SYNC && earlier.status == Status.IN_SYNC && !Objects.equals(leaves.get("since"), earlier.leaves.get("since"));
+        return name.equals(earlier.name)
+                && status == Status.IN_SYNC
+                && earlier.status == Status.IN_SYNC
+                && !Objects.equals(leaves.get("since"), earlier.leaves.get("since"));
     }
 
     public boolean isAway() {

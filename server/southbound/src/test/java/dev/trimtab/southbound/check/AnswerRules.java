@@ -42,7 +42,10 @@ record AnswerRules(Round round, Promise promise) {
             // A preview shows what the change does with consent.
             boolean mayBeHeldBack = round.step().kind() == Step.Kind.UNASKED
                     && !told.from(Statement.Source.WARNING).isEmpty();
-            require(isRefused == told.foreseesRefusal() || (isRefused && mayBeHeldBack), "1 the preview is wrong about a refusal", told.message());
+            require(
+                    isRefused == told.foreseesRefusal() || (isRefused && mayBeHeldBack),
+                    "1 the preview is wrong about a refusal",
+                    told.message());
         }
     }
 
@@ -68,7 +71,9 @@ record AnswerRules(Round round, Promise promise) {
         return round.waiting().stream()
                 .filter(one -> one.number() > 0 && one.undone() == 0 && !one.isImport())
                 .anyMatch(one -> round.has().nodes().stream()
-                        .anyMatch(node -> Values.isEntry(node) && one.before().has(node) && !one.after().has(node)));
+                        .anyMatch(node -> Values.isEntry(node)
+                                && one.before().has(node)
+                                && !one.after().has(node)));
     }
 
     private void judgeStatus(String status) {
@@ -78,10 +83,16 @@ record AnswerRules(Round round, Promise promise) {
         switch (status) {
             case "applied" -> {
                 require(isAsPromised, "5 applied, but the device differs", broken);
-                require(!(round.isFresh() && keepsDeletedEntry()), "5 applied, but the device keeps a deleted entry", has);
+                require(
+                        !(round.isFresh() && keepsDeletedEntry()),
+                        "5 applied, but the device keeps a deleted entry",
+                        has);
             }
             case "differs" ->
-                require(round.isIgnored() || hasEarlierHash() || keepsDeletedEntry(), "5 differs, but the device has taken it", round.told());
+                require(
+                        round.isIgnored() || hasEarlierHash() || keepsDeletedEntry(),
+                        "5 differs, but the device has taken it",
+                        round.told());
             default -> {
                 // A value that the device has never shown may be one that it hides.
                 List<String> shown = broken.stream()

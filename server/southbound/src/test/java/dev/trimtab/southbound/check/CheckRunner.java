@@ -299,7 +299,12 @@ final class CheckRunner {
                 yield new Event.Chosen(goal, goal, null, rolledBack, deadline, false, hasKept);
             }
             case Command.MakePlan plan ->
-                new Event.Planned(calls().plan(plan, changes(plan.goal()).stream().map(setting.plant()::delivered).toList(), timer(plan.goal())));
+                new Event.Planned(calls().plan(
+                                plan,
+                                changes(plan.goal()).stream()
+                                        .map(setting.plant()::delivered)
+                                        .toList(),
+                                timer(plan.goal())));
             case Command.Save(Attempt attempt) -> {
                 ChangeSender.save(
                         attempt.plan(),

@@ -2,7 +2,6 @@ package dev.trimtab.southbound.check;
 
 import static java.util.Objects.requireNonNull;
 
-import java.util.function.UnaryOperator;
 import com.google.common.io.Resources;
 import dev.trimtab.claims.Claim;
 import dev.trimtab.claims.ClaimState;
@@ -41,6 +40,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 import org.opendaylight.yangtools.yang.data.tree.api.DataTreeSnapshot;

@@ -75,7 +75,9 @@ record ConsentRules(Set<Integer> unasked, Set<String> own) {
             Request last = round.waiting().getLast();
             for (String node : last.after().nodes()) {
                 if (Values.isEntry(node) && !last.before().has(node)) {
-                    boolean isCreated = round.isFresh() && !round.had().has(node) && round.has().has(node);
+                    boolean isCreated = round.isFresh()
+                            && !round.had().has(node)
+                            && round.has().has(node);
                     if (isCreated || (last.isImport() && round.step().kind() == Step.Kind.IMPORT)) {
                         entries.add(node);
                     } else {

@@ -84,7 +84,8 @@ public final class Judge {
 
     /** All that matters to a step that is no undo. */
     String key() {
-        return isAllImported + " " + isForced + commit + consent + unanswered + (waiting.isEmpty() ? "" : waiting + historyKey());
+        return isAllImported + " " + isForced + commit + consent + unanswered
+                + (waiting.isEmpty() ? "" : waiting + historyKey());
     }
 
     /** What else matters to the deletion of the service's instance. */

@@ -1,15 +1,15 @@
 package dev.trimtab.southbound.check;
 
-import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Consent;
+import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Lineage;
-import dev.trimtab.southbound.records.LoggedChange;
 import dev.trimtab.southbound.backend.BackendChange;
 import dev.trimtab.southbound.loop.Attempt;
 import dev.trimtab.southbound.loop.Event;
 import dev.trimtab.southbound.plan.DeliveryPlan;
 import dev.trimtab.southbound.plan.undo.Replay;
 import dev.trimtab.southbound.plan.undo.Restoration;
+import dev.trimtab.southbound.records.LoggedChange;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -38,8 +38,10 @@ final class PlannerFaults {
                         new Plant() {
                             @Override
                             public LoggedChange delivered(LoggedChange change) {
-                                Lineage allowing = change.lineage().with(Consent.of(DestructiveEffect.Kind.OVERWRITE), false);
-                                return new LoggedChange(change.transaction(), change.change().with(allowing));
+                                Lineage allowing =
+                                        change.lineage().with(Consent.of(DestructiveEffect.Kind.OVERWRITE), false);
+                                return new LoggedChange(
+                                        change.transaction(), change.change().with(allowing));
                             }
                         }));
     }

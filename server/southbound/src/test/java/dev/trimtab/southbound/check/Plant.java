@@ -1,11 +1,11 @@
 package dev.trimtab.southbound.check;
 
-import dev.trimtab.southbound.records.LoggedChange;
 import dev.trimtab.southbound.backend.BackendChange;
 import dev.trimtab.southbound.loop.BackendLoop;
 import dev.trimtab.southbound.loop.BackendState;
 import dev.trimtab.southbound.loop.Event;
 import dev.trimtab.southbound.records.BackendHistory;
+import dev.trimtab.southbound.records.LoggedChange;
 import java.time.Instant;
 
 /** The seams at which a {@link PlantedFault} makes the server look wrong. Each method leaves things as they are by default. */

@@ -2,10 +2,9 @@ package dev.trimtab.southbound.check;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.trimtab.southbound.plan.HeldBack;
 import dev.trimtab.core.authz.Source;
-import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Consent;
+import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.ListPosition;
 import dev.trimtab.core.command.Operation;
@@ -30,6 +29,7 @@ import dev.trimtab.southbound.observe.ImportPlan;
 import dev.trimtab.southbound.observe.MissingNodes;
 import dev.trimtab.southbound.observe.Observed;
 import dev.trimtab.southbound.plan.DevicePlanner;
+import dev.trimtab.southbound.plan.HeldBack;
 import dev.trimtab.southbound.state.Cause;
 import dev.trimtab.southbound.state.Sync;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,5 @@
 package dev.trimtab.adapter.kit.objects;
 
-import java.util.function.Consumer;
 import com.google.common.collect.Sets;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.ChangeInfo;
@@ -19,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 
 /** Which drift may be corrected, and which has been. The policy is stored, since checks begin before the server's first Set. Thread-safe. */
 final class DriftPolicy {

@@ -1,6 +1,5 @@
 package dev.trimtab.feature.rollouts;
 
-import java.util.List;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.feature.rollouts.health.HealthReport;
@@ -9,6 +8,7 @@ import dev.trimtab.timeline.StagedChanges;
 import dev.trimtab.workflow.runtime.Instance;
 import dev.trimtab.workflow.runtime.WorkflowRun;
 import dev.trimtab.workflow.runtime.Workflows;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;

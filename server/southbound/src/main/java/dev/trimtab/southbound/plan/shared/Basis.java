@@ -1,6 +1,5 @@
 package dev.trimtab.southbound.plan.shared;
 
-import java.util.function.Function;
 import dev.trimtab.claims.Claims;
 import dev.trimtab.claims.NodeKey;
 import dev.trimtab.core.authz.RulePattern;
@@ -11,6 +10,7 @@ import dev.trimtab.southbound.records.DeviceMemory;
 import dev.trimtab.southbound.records.PriorValues;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * What the server knows of a shared device when it plans a change.

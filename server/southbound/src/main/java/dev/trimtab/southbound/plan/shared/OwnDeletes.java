@@ -229,7 +229,8 @@ public final class OwnDeletes {
                 paths.add(path);
                 return;
             }
-            LeftBehind why = prior.contains(path) ? null : whyItStays(at, before).orElse(null);
+            LeftBehind why =
+                    prior.contains(path) ? null : whyItStays(at, before).orElse(null);
             Removal removal = why == LeftBehind.SHARED ? basis.removals().apply(path) : Removal.OF_OUR_VALUES;
             if (removal == Removal.WHOLE && !device.hasFailed()) {
                 paths.add(path);

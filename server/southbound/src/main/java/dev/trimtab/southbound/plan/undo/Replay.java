@@ -56,9 +56,15 @@ public final class Replay {
         public Saving adding(List<Node> more, Node alsoNamed) {
             Optional<List<Node>> all = nodes.map(saved -> Stream.concat(
                             saved.stream(),
-                            more.stream().filter(node -> saved.stream().noneMatch(one -> one.path().equals(node.path()))))
+                            more.stream()
+                                    .filter(node -> saved.stream()
+                                            .noneMatch(one -> one.path().equals(node.path()))))
                     .toList());
-            return new Saving(change, all, Stream.concat(named.stream(), Stream.of(alsoNamed)).toList(), isNew || !all.equals(nodes));
+            return new Saving(
+                    change,
+                    all,
+                    Stream.concat(named.stream(), Stream.of(alsoNamed)).toList(),
+                    isNew || !all.equals(nodes));
         }
 
         public Saving with(UnaryOperator<Node> mapping) {
