@@ -197,7 +197,8 @@ class SmallEditsTest {
         assertThat(missing.status()).isEqualTo(404);
         assertThat(missing.body().path("importable")).hasSize(1);
 
-        JsonNode deleted = send("POST", TRANSACTIONS + "?allow-effects=delete", body("delete", guest, "'import': true"));
+        JsonNode deleted =
+                send("POST", TRANSACTIONS + "?allow-effects=delete", body("delete", guest, "'import': true"));
         assertThat(names("user")).containsExactly("noc");
 
         undo(deleted);
