@@ -60,7 +60,7 @@ def correct(module: Module, selectors: list[str], within: list[Json] | None = No
 
 
 def _partly(module: Module, findings: list[Json], within: list[Json]) -> list[Json]:
-    """The drift at the task's places, of the targets that have more. Only a leaf's value can be imported and set again."""
+    """The task's drift at the targets that have more drift. Only a leaf's value can be imported and set again."""
     own = set(places_of(within))
     others = {one["target"]: more for one in findings if (more := sorted(set(places_of([one])) - own))}
     partly = [one for one in within if one["target"] in others]
