@@ -123,9 +123,7 @@ public record BackendCorrections(Backends backends, ReadService reads, Transacti
                 holds,
                 revoked.orElse(List.of()),
                 chosen.stream()
-                        .flatMap(one -> one.isDevice()
-                                ? one.drivers().stream().flatMap(drivers -> drivers.heldBack(present).stream())
-                                : BackendEffects.ofWaiting(one, present).stream())
+                        .flatMap(one -> BackendEffects.ofWaiting(one, present).stream())
                         .filter(effect -> visible.visibility().seesAllOf(effect.path()))
                         .toList(),
                 deletesMost,
