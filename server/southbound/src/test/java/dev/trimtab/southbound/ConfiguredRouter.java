@@ -4,6 +4,9 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.trimtab.core.command.RollbackCommand;
+import dev.trimtab.core.command.Consent;
+import dev.trimtab.core.command.Terms;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
@@ -256,6 +259,12 @@ final class ConfiguredRouter implements AutoCloseable {
 
     CommitResult undo(CommitResult change) {
         return delivered(server.service().rollbacks().rollBack(TestServer.ADMIN, change.index(), "", false));
+    }
+
+    /** Takes back most of what is configured, at a device that does not tell how much more it has. */
+    CommitResult undoMost(CommitResult change) {
+        var terms = Terms.NONE.allowing(Consent.of(DestructiveEffect.Kind.DELETE));
+        return delivered(server.service().rollbacks().rollBack(new RollbackCommand(TestServer.ADMIN, change.index(), terms), () -> false));
     }
 
     BackendService service() {

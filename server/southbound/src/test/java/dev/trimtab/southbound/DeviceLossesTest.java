@@ -49,6 +49,16 @@ class DeviceLossesTest {
     }
 
     @Test
+    void undoThatGivesTheDeviceItsOwnValuesBackDeletesNothing() {
+        CommitResult change = router.set("/net", """
+                {'host':'x','port':[{'name':'mgmt','mtu':1},{'name':'bare'}],
+                 'rule':[{'id':'1','action':'a'},{'id':'2','action':'b'},{'id':'3','action':'c'}]}""");
+
+        assertThat(router.undo(change).effects()).isEmpty();
+        assertThat(router.device().configuration()).contains("r1", "1500", "pass", "log", "drop");
+    }
+
+    @Test
     void deletionsThatAreMostOnlyTogetherAreHeldBack() {
         router.importAll();
         router.away();

@@ -77,7 +77,7 @@ class WholeRulesTest {
         device.remove(ENTRY);
         device.conceal();
 
-        CommitResult undo = router.undo(change);
+        CommitResult undo = router.undoMost(change);
 
         assertThat(device.at(ENTRY)).contains("lab", "drop");
         assertThat(router.result(undo).message()).endsWith(ENTRY);

@@ -318,7 +318,7 @@ class DeviceArchiveTest {
                     .contains("22", "guest")
                     .doesNotContain("ann", "cy");
             assertThat(outcome.text())
-                    .contains("an account is left out if its password cannot be restored", "user[name=ann]");
+                    .contains("the account would lack its password", "user[name=ann]");
         }
     }
 

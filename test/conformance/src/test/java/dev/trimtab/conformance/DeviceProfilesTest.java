@@ -215,7 +215,15 @@ class DeviceProfilesTest {
 
             applied("delete", ospf + "/area", "");
             assertThat(has(device.inside())).doesNotContain("area");
-            applied("delete", "/routing", "");
+            assertThat(clients.rest(
+                                    "POST",
+                                    "/api/v1/transactions?allow-effects=delete",
+                                    body("delete", "/routing", "").replace('\'', '"'),
+                                    "wait=60")
+                            .body()
+                            .at("/targets/0/status")
+                            .asText())
+                    .isEqualTo("applied");
             assertThat(has(device.inside())).contains("9000").doesNotContain("ospf");
             assertThat(device.refusals()).isEmpty();
         }

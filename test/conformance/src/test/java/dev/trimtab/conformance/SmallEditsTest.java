@@ -367,7 +367,7 @@ class SmallEditsTest {
     private JsonNode goBack(long revision) {
         Clients.Answer set = clients.rest("POST", wayBack(revision), "", "");
         assertThat(set.status()).as("%s", set).isEqualTo(201);
-        send("POST", "/api/v1/change-sets/" + set.body().path("id").asText() + "/commit", "{}");
+        send("POST", "/api/v1/change-sets/" + set.body().path("id").asText() + "/commit?allow-effects=delete", "{}");
         return set.body();
     }
 

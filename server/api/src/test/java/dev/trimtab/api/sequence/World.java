@@ -2,6 +2,8 @@ package dev.trimtab.api.sequence;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.trimtab.core.command.DestructiveEffect;
+import dev.trimtab.core.command.Consent;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Maps;
 import dev.trimtab.access.identity.Account;
@@ -169,8 +171,9 @@ public final class World implements AutoCloseable {
         commit(new Command(ANN, List.of(operations)));
     }
 
-    /** Commits. If that needs an approval, it asks for one before it throws. */
-    public void commit(Command command) {
+    /** Commits, with consent to delete, since the devices are small. If that needs an approval, it asks for one before it throws. */
+    public void commit(Command plain) {
+        Command command = plain.allowing(Consent.of(DestructiveEffect.Kind.DELETE));
         Command wanted = command.awaiting(confirmation);
         try {
             platform().kernel().transactions().commit(wanted);

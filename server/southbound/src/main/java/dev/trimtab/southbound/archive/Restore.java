@@ -192,7 +192,7 @@ public record Restore(
                 .map(Instance::path)
                 .distinct()
                 .toList();
-        unrestored.putAll("an account is left out if its password cannot be restored", open);
+        unrestored.putAll("the account would lack its password", open);
         return Nodes.written(
                 goal,
                 open.stream().<Edit>map(account -> new Edit.Delete(account, "")).toList());

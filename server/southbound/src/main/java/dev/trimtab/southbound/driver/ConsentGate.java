@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.driver;
 
+import java.util.Map;
 import dev.trimtab.core.command.Consent;
 import dev.trimtab.core.command.ConsentRequiredException;
 import dev.trimtab.core.command.DestructiveEffect;
@@ -88,8 +89,9 @@ final class ConsentGate {
     }
 
     /** Returns the effects for which a correction needs consent. Blocks. */
-    List<DestructiveEffect> lacking(TargetSnapshot next, List<LoggedChange> changes)
-            throws BackendRefusedException, BackendUnavailableException {
+    List<DestructiveEffect> lacking(TargetSnapshot next) throws BackendRefusedException, BackendUnavailableException {
+        List<LoggedChange> changes =
+                context.log().between(context.sent().confirmed().map(TargetSnapshot::revision), next, Map.of());
         return backend.features().hasEffects() ? judge(next, changes, true).lacking() : List.of();
     }
 

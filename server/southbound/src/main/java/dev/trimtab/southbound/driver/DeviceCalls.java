@@ -288,13 +288,13 @@ public record DeviceCalls(DeliveryState state, ChangeSender sender, long term) {
     public Attempt plan(Command.MakePlan command, List<LoggedChange> changes, Attempt.@Nullable Timer timer)
             throws BackendRefusedException, BackendUnavailableException {
         Goal goal = command.goal();
-        List<DestructiveEffect> lacking = new DeviceGate(state, sender.backend()).lacking(goal.to(), changes);
-        if (!lacking.isEmpty()) {
-            throw ConsentGate.refusal(lacking, "");
-        }
         DeliveryPlan plan = planner().plan(goal, changes, state.claimsOn(goal.to()), command.writesOldValues());
         boolean isAtDevice = timer != null && timer.isRunning();
         if (!isAtDevice) {
+        List<DestructiveEffect> lacking = new DeviceGate(state, sender.backend()).lacking(plan, changes);
+        if (!lacking.isEmpty()) {
+            throw ConsentGate.refusal(lacking, "");
+        }
             new HeldBack(state, goal, plan).require();
         }
         if (timer != null

@@ -72,8 +72,12 @@ public final class DeviceDriver implements Driver {
     /** The session in which the device's identity was last checked. */
     private long greeted;
 
-    /** The effects for which the last plan was held back. */
-    private volatile List<DestructiveEffect> heldBack = List.of();
+    private volatile Denied denied = Denied.NOTHING;
+
+    /** The effects for which the last plan was held back, with its newest transaction. */
+    private record Denied(long transaction, List<DestructiveEffect> effects) {
+        static final Denied NOTHING = new Denied(0, List.of());
+    }
 
     DeviceDriver(Drivers.Parts parts, SetAside setAside, StartupSaver saver) {
         this.parts = parts;
@@ -249,21 +253,25 @@ public final class DeviceDriver implements Driver {
         Goal goal = command.goal();
         try {
             Attempt attempt = calls(context.state(goal.now())).plan(command, goal.changes(context), timer(goal));
-            heldBack = List.of();
+            denied = Denied.NOTHING;
             return attempt;
         } catch (BackendRefusedException e) {
-            heldBack = e.heldBack();
+            denied = new Denied(goal.to().transaction(), e.heldBack());
             throw e;
         }
     }
 
-    /** Returns the effects for which the device does not get its changes. Any thread may call it. Blocks. */
-    List<DestructiveEffect> heldBack(TargetSnapshot present, List<LoggedChange> waiting)
-            throws BackendUnavailableException {
-        return Stream.concat(
-                        new DeviceGate(context.state(), backend).lacking(present, waiting).stream(),
-                        heldBack.stream().filter(effect -> effect.kind() == DestructiveEffect.Kind.OVERWRITE))
-                .toList();
+    /** Returns the effects for which the device does not get its changes. Any thread may call it. */
+    List<DestructiveEffect> heldBack() {
+        return denied.effects();
+    }
+
+    /** Accepts effects for the changes that had them, and for none that has come since. */
+    void accept(List<DestructiveEffect> effects) {
+        Denied last = denied;
+        if (effects.containsAll(last.effects())) {
+            context.records().consents().acceptUpTo(last.transaction(), Consent.to(last.effects()));
+        }
     }
 
     @Override

@@ -1,5 +1,12 @@
 package dev.trimtab.southbound.driver;
 
+import org.jspecify.annotations.Nullable;
+import dev.trimtab.southbound.plan.DevicePlanner;
+import java.util.stream.Collectors;
+import dev.trimtab.engine.tree.TreeEdits;
+import dev.trimtab.southbound.diff.Difference;
+import java.util.stream.Stream;
+import dev.trimtab.southbound.plan.DeliveryPlan;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.TargetChange;
@@ -27,8 +34,8 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
  * the nodes that it deletes itself. Source: ADR 239.
  */
 record DeviceGate(DeliveryState state, Backend backend) {
-    /** Returns the effects of the whole waiting difference that nobody has allowed. Blocks. */
-    List<DestructiveEffect> lacking(TargetSnapshot next, List<LoggedChange> changes)
+    /** Returns the effects of the plan for the whole waiting difference that nobody has allowed. Blocks. */
+    List<DestructiveEffect> lacking(DeliveryPlan plan, List<LoggedChange> changes)
             throws BackendUnavailableException {
         TargetSnapshot confirmed = state.sent().confirmed().orElse(null);
         if (confirmed == null
@@ -41,7 +48,7 @@ record DeviceGate(DeliveryState state, Backend backend) {
                 || change.needsNoConsent()
                 || change.isImportAt(state.id())
                 || change.lineage().consent().allows(DestructiveEffect.Kind.DELETE);
-        DeviceLosses open = losses(confirmed, next, changes, isAllowed);
+        DeviceLosses open = losses(confirmed, plan, changes, isAllowed);
         if (open.values() == 0) {
             return List.of();
         }
@@ -49,9 +56,9 @@ record DeviceGate(DeliveryState state, Backend backend) {
                 new DeviceLosses(
                         confirmed,
                         open.values(),
-                        losses(confirmed, next, changes, isAllowed.or(DeviceGate::isExamined))
+                        losses(confirmed, plan, changes, isAllowed.or(DeviceGate::isExamined))
                                 .accounts()),
-                losses(confirmed, next, changes, _ -> false).values() - open.values());
+                losses(confirmed, plan, changes, _ -> false).values() - open.values());
     }
 
     private static boolean isExamined(LoggedChange change) {
@@ -60,10 +67,8 @@ record DeviceGate(DeliveryState state, Backend backend) {
 
     /** Returns what the changes delete, but for those that are left out. Each migration begins a part with paths of its own. */
     private static DeviceLosses losses(
-            TargetSnapshot confirmed,
-            TargetSnapshot next,
-            List<LoggedChange> changes,
-            Predicate<LoggedChange> isLeftOut) {
+            TargetSnapshot confirmed, DeliveryPlan plan, List<LoggedChange> changes, Predicate<LoggedChange> isLeftOut) {
+        TargetSnapshot next = plan.to();
         Set<Path> leftOut = new HashSet<>();
         List<Path> places = new ArrayList<>();
         var later = new DeviceLosses(confirmed, 0, List.of());
@@ -85,19 +90,67 @@ record DeviceGate(DeliveryState state, Backend backend) {
                     .toList()
                     .forEach(isLeftOut.test(change) ? leftOut::add : places::add);
         }
-        return DeviceLosses.of(confirmed, next, places).and(later);
+        return DeviceLosses.of(confirmed, next, confirmed.model().equals(next.model()) ? removed(places, plan) : places)
+                .and(later);
+    }
+
+    /** Returns what a plan removes of some places. It leaves an entry that others have made, and in which only values were set. */
+    private static List<Path> removed(List<Path> places, DeliveryPlan plan) {
+        Set<Path> removals =
+                Stream.concat(plan.removed().stream(), plan.change().removals()).collect(Collectors.toSet());
+        Set<Path> all = Set.copyOf(places);
+        return Stream.concat(
+                        places.stream().filter(place -> Nodes.isWithin(place, removals)),
+                        removals.stream().filter(removal -> Nodes.isWithin(removal, all)))
+                .toList();
+    }
+
+    /**
+     * Returns the effects of a change that is not committed. It calls the device only if the difference may need consent. Without a plan,
+     * all of that difference counts, unless the change is an undo, which gives back what the device had. Blocks.
+     */
+    List<DestructiveEffect> of(DevicePlanner planner, TargetSnapshot before, TargetSnapshot after, Lineage lineage)
+            throws BackendUnavailableException {
+        List<Path> places = Difference.paths(before, after);
+        DeviceLosses losses = DeviceLosses.of(before, after, places);
+        if (losses.mayNeedConsent() && after.revision().compareTo(before.revision()) > 0) {
+            var change = new TargetChange(
+                    before.model().id(), after.revision(), TreeEdits.edits(before.model(), before.root(), after.root()));
+            try {
+                requireSession();
+                DeliveryPlan plan = new DevicePreview(planner, change.with(lineage), before).plan();
+                losses = DeviceLosses.of(before, plan.to(), removed(places, plan));
+            } catch (BackendRefusedException | BackendUnavailableException e) {
+                if (lineage.isUndo()) {
+                    throw new BackendUnavailableException(String.valueOf(e.getMessage()));
+                }
+            }
+        }
+        return effects(losses, 0);
+    }
+
+    private void requireSession() throws BackendUnavailableException {
+        if (backend.session() == 0) {
+            throw new BackendUnavailableException("it does not answer");
+        }
     }
 
     /** @param allowed how many more values go, with consent */
-    List<DestructiveEffect> effects(DeviceLosses losses, long allowed) throws BackendUnavailableException {
+    private List<DestructiveEffect> effects(DeviceLosses losses, long allowed) throws BackendUnavailableException {
         TargetSnapshot before = losses.before();
         List<DestructiveEffect> effects = new ArrayList<>();
         if (DeviceLosses.isMost(losses.values(), allowed, before.root())) {
-            NormalizedNode device = device(before);
-            if (DeviceLosses.isMost(losses.values(), allowed, device)) {
+            long lost = losses.values() + allowed;
+            NormalizedNode device = state.policy().isExclusive() ? before.root() : read(before);
+            if (device == null) {
                 effects.add(effect(
                         Path.ROOT,
-                        "deletes most of the device's configuration: " + (losses.values() + allowed) + " of "
+                        "may delete most of the device, which cannot be read: " + lost + " of the "
+                                + Nodes.leaves(before.root()) + " values that Trimtab manages"));
+            } else if (DeviceLosses.isMost(losses.values(), allowed, device)) {
+                effects.add(effect(
+                        Path.ROOT,
+                        "deletes most of the device's configuration: " + lost + " of "
                                 + Math.max(Nodes.leaves(device), Nodes.leaves(before.root())) + " values"));
             }
         }
@@ -109,18 +162,15 @@ record DeviceGate(DeliveryState state, Backend backend) {
         return effects;
     }
 
-    /** Returns all that the device has. The configuration stands for a device that has nothing else, or that does not tell. */
-    private NormalizedNode device(TargetSnapshot configuration) throws BackendUnavailableException {
-        if (state.policy().isExclusive() || !state.policy().readsBack()) {
-            return configuration.root();
-        }
-        if (backend.session() == 0) {
-            throw new BackendUnavailableException("it does not answer");
-        }
+    /** Returns all that the device has, or null if it does not tell. */
+    private @Nullable NormalizedNode read(TargetSnapshot configuration) throws BackendUnavailableException {
+        requireSession();
         try {
-            return new DeviceReads(state, backend).whole(configuration).root();
+            return state.policy().readsBack()
+                    ? new DeviceReads(state, backend).whole(configuration).root()
+                    : null;
         } catch (BackendRefusedException _) {
-            return configuration.root();
+            return null;
         }
     }
 

@@ -110,11 +110,17 @@ public final class DevicePreview {
                 goal, Stream.concat(waiting.stream(), Stream.of(logged)).toList(), state().claimsOn(present), true);
     }
 
+    /** The plan for the change, after those that wait. */
+    DeliveryPlan plan() throws BackendRefusedException, BackendUnavailableException {
+        var logged = LoggedChange.uncommitted(change);
+        return plan(logged, Nodes.edited(present, logged.edits()), waiting());
+    }
+
     /** The places at which no undo by the server could give back what the device has. */
     public List<Path> unrestorable() throws BackendRefusedException, BackendUnavailableException {
         var logged = LoggedChange.uncommitted(change);
         return Unrestorable.arePossible(logged, present, planner)
-                ? plan(logged, Nodes.edited(present, logged.edits()), waiting()).restoration().savings().stream()
+                ? plan().restoration().savings().stream()
                         .filter(saving -> saving.change().transaction() == logged.transaction())
                         .flatMap(saving -> Unrestorable.in(logged, saving.nodes()).stream())
                         .toList()

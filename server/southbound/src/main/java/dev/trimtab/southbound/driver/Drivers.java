@@ -1,7 +1,6 @@
 package dev.trimtab.southbound.driver;
 
 import dev.trimtab.connections.proxy.Neighbours;
-import dev.trimtab.core.command.Consent;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.TargetChange;
@@ -22,15 +21,12 @@ import dev.trimtab.southbound.hold.Hold;
 import dev.trimtab.southbound.hold.Holds;
 import dev.trimtab.southbound.loop.Traits;
 import dev.trimtab.southbound.observe.DeviceAccounts;
-import dev.trimtab.southbound.observe.DeviceLosses;
 import dev.trimtab.southbound.observe.Revocation;
 import dev.trimtab.southbound.plan.DeliveryPlan;
 import dev.trimtab.southbound.records.BackendContext;
-import dev.trimtab.southbound.records.LoggedChange;
 import dev.trimtab.southbound.state.Observation;
 import dev.trimtab.southbound.state.SystemsBehind;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -161,12 +157,8 @@ public final class Drivers implements AutoCloseable {
 
     /** The effects for which a correction needs consent, because nobody has allowed them. Empty if the backend cannot be asked. Blocks. */
     public List<DestructiveEffect> heldBack(TargetSnapshot present) {
-        List<LoggedChange> waiting =
-                context.log().between(context.sent().confirmed().map(TargetSnapshot::revision), present, Map.of());
         try {
-            return isAdapter()
-                    ? new ConsentGate(context, backend).lacking(present, waiting)
-                    : device.heldBack(present, waiting);
+            return isAdapter() ? new ConsentGate(context, backend).lacking(present) : device.heldBack();
         } catch (BackendRefusedException | BackendUnavailableException _) {
             return List.of(); // nothing is accepted then, so delivery goes on holding it back
         }
@@ -177,13 +169,13 @@ public final class Drivers implements AutoCloseable {
         if (isAdapter()) {
             new ConsentGate(context, backend).accept(present, effects);
         } else {
-            context.records().consents().acceptUpTo(present.transaction(), Consent.to(effects));
+            device.accept(effects);
         }
     }
 
-    /** Returns the effects of some deletions at a device. It reads the device only if they may be most of it. Blocks. */
-    public List<DestructiveEffect> effects(DeviceLosses losses) throws BackendUnavailableException {
-        return new DeviceGate(context.state(), backend).effects(losses, 0);
+    /** Returns the effects of what a change deletes at a device. Blocks. */
+    public List<DestructiveEffect> effects(TargetSnapshot before, TargetSnapshot after, Lineage lineage) throws BackendUnavailableException {
+        return new DeviceGate(context.state(), backend).of(device.planner(), before, after, lineage);
     }
 
     /** Whether a change is the undo of an adapter's import, which writes nothing. Does not block. */

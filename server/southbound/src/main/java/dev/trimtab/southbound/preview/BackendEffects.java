@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.preview;
 
+import dev.trimtab.southbound.driver.Drivers;
 import com.google.common.collect.Streams;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Lineage;
@@ -18,7 +19,6 @@ import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.backend.Remark;
 import dev.trimtab.southbound.control.BackendController;
-import dev.trimtab.southbound.diff.Difference;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.driver.BackendPreview;
 import dev.trimtab.southbound.driver.EffectQuery;
@@ -77,6 +77,7 @@ public final class BackendEffects implements EffectSource {
     /** A backend that has never answered may be an adapter, so delivery examines its changes. */
     private static boolean writesToDevice(BackendController backend, Lineage lineage) {
         return backend.isDevice()
+                && backend.drivers().isPresent()
                 && backend.status().contact() != null
                 && !backend.connection().isObserved()
                 && !lineage.isImportAt(backend.id().name());
@@ -84,16 +85,9 @@ public final class BackendEffects implements EffectSource {
 
     private static List<DestructiveEffect> atDevice(
             BackendController backend, TargetSnapshot before, TargetSnapshot after, Lineage lineage) {
-        if (!writesToDevice(backend, lineage)) {
-            return List.of();
-        }
-        var losses = DeviceLosses.of(before, after, Difference.paths(before, after));
+        Drivers drivers = backend.drivers().orElse(null);
         try {
-            return losses.mayNeedConsent()
-                    ? backend.drivers()
-                            .orElseThrow(() -> new BackendUnavailableException("there is no connection"))
-                            .effects(losses)
-                    : List.of();
+            return drivers != null && writesToDevice(backend, lineage) ? drivers.effects(before, after, lineage) : List.of();
         } catch (BackendUnavailableException e) {
             return List.of(new DestructiveEffect(
                     before.target(),
@@ -101,7 +95,7 @@ public final class BackendEffects implements EffectSource {
                     "",
                     DestructiveEffect.Kind.UNKNOWN,
                     Path.ROOT,
-                    "cannot tell whether the change deletes most of the device: " + e.getMessage(),
+                    "cannot tell yet what the change deletes at the device: " + e.getMessage(),
                     List.of(),
                     true));
         }
@@ -120,7 +114,7 @@ public final class BackendEffects implements EffectSource {
             return false;
         }
         List<BackendController> all = controllers.apply(target);
-        return all.isEmpty() || all.stream().anyMatch(one -> one.status().contact() == null);
+        return all.isEmpty() || all.stream().anyMatch(one -> one.status().contact() == null || one.drivers().isEmpty());
     }
 
     @Override
