@@ -1,5 +1,6 @@
 package dev.trimtab.cli.common;
 
+import java.util.Iterator;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.cli.client.Call;
 import dev.trimtab.cli.text.ChangeText;
@@ -35,6 +36,14 @@ public final class ConsentOption extends Arguments {
             "resume",
             "take-over",
             "no-undo");
+
+    /** The kinds of effects, for the completion of another option. */
+    public static final class Kinds implements Iterable<String> {
+        @Override
+        public Iterator<String> iterator() {
+            return KINDS.iterator();
+        }
+    }
 
     private final Supplier<List<String>> given = wordsOption(
             "--" + NAME + " KINDS",

@@ -336,13 +336,14 @@ public final class BackendEffects implements EffectSource {
                 return List.of();
             }
             List<Backend.SystemEffect> effects = query.of(before, after, isUndo);
-            String when = !isUnconfirmed
-                    ? ""
-                    : features.needsConfirmation(effects)
-                            ? "; this backend gets the whole change only after the confirmation"
-                            : "; this waits for the confirmation";
+            boolean isKeptBack = features.needsConfirmation(effects);
+            String when = isKeptBack
+                    ? "; this backend gets the whole change only after the confirmation"
+                    : "; this waits for the confirmation";
             return effects.stream()
-                    .map(one -> one.at(controller.id()).saying(one.text() + when))
+                    .map(one -> one.at(controller.id())
+                            .saying(one.text()
+                                    + (isUnconfirmed && (isKeptBack || one.kind().isDeferrable()) ? when : "")))
                     .toList();
         } catch (BackendRefusedException | BackendUnavailableException e) {
             String text = "cannot tell what the change destroys: " + e.getMessage();

@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.kit.objects;
 
+import java.util.function.Predicate;
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
@@ -21,13 +22,17 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Compares objects with what their system holds. Changes neither the system nor the ledger. */
-record Comparison(SystemClient client, SecretMembers secrets) {
+/**
+ * Compares objects with what their system holds. Changes neither the system nor the ledger.
+ *
+ * @param showsValues whether a difference may have the values that the system holds of an object
+ */
+record Comparison(SystemClient client, SecretMembers secrets, Predicate<ObjectKey> showsValues) {
     private static final int MEMBERS_MAX = 10;
     private static final int CHARACTERS_MAX = 300;
 
     Comparison(SystemClient client) {
-        this(client, SecretMembers.BY_CLIENT);
+        this(client, SecretMembers.BY_CLIENT, _ -> true);
     }
 
     /** The readable ones among the objects of an endpoint that differ. */
@@ -89,6 +94,9 @@ record Comparison(SystemClient client, SecretMembers secrets) {
         }
         if (client.isHeld(object.body(), held)) {
             return Optional.empty();
+        }
+        if (!showsValues.test(key)) {
+            return Optional.of(difference(object.origin(), key + " with other values", "as configured"));
         }
         if (held.isEmpty()) {
             return Optional.of(difference(object.origin(), key + ", empty or not understood", "as configured"));

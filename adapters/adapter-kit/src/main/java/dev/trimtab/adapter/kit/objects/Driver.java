@@ -84,6 +84,9 @@ final class Driver {
      */
     boolean drive(TargetId target, URI endpoint, Goal goal) throws BackendException {
         Ledger ledger = ledgers.of(target);
+        if (!client.decidesTakeOvers()) {
+            others.disown(ledger, endpoint, at(endpoint, ledger.present(system, goal)));
+        }
         List<WantedObject> overwritten = others.overwritten(ledger, endpoint, goal.objects());
         List<ObjectKey> present = at(endpoint, ledger.present(system, goal));
         Plan whole = Plan.of(at(endpoint, goal.objects(), overwritten), overwritten, present.reversed(), ledger);
@@ -154,10 +157,8 @@ final class Driver {
             // The claim refuses an object of another target, with or without consent.
             if (found.contains(object.key())
                     && !drift.mayTakeOver(target, object.key())
-                    && ledgers.owner(object.key())
-                            .filter(owner ->
-                                    !owner.equals(target) && ledgers.of(owner).knows(object.key()))
-                            .isEmpty()) {
+                    && !ledgers.isOfOthers(target, object.key())) {
+                ledgers.noteHeldBack(object.key());
                 var refusal = new BackendRefusedException(object.key()
                         + " is held back, because somebody else has made it. Remove it from the configuration, or let an"
                         + " administrator take it over: trimtab drift " + target

@@ -119,6 +119,22 @@ final class ForeignObjects {
         }
     }
 
+    /** A write without an answer proves nothing. What is there now with other values than it had was made by somebody else. */
+    void disown(Ledger ledger, URI endpoint, List<ObjectKey> present) throws BackendException {
+        List<ObjectKey> unproven = present.stream()
+                .filter(key -> key.kind().isReadable()
+                        && ledger.requests(key).filter(Requests::areFirst).isPresent()
+                        && ledger.borrowed(key).isEmpty())
+                .toList();
+        for (List<ObjectKey> keys : new Comparison(client).reads(unproven)) {
+            client.read(endpoint, keys).forEach((key, held) -> {
+                if (!isLate(ledger, key, held)) {
+                    ledger.noteGone(system, key);
+                }
+            });
+        }
+    }
+
     private boolean isLate(Ledger ledger, ObjectKey key, JsonNode held) {
         return ledger.requests(key)
                 .filter(lost -> lost.mayHaveMade(sent -> client.isHeld(sent, held)))

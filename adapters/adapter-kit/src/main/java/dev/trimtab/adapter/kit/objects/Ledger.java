@@ -110,7 +110,7 @@ final class Ledger extends LedgerView {
                             : theirs == null
                                     ? present.claimed(object)
                                     : LedgerEntry.first(object, theirs)
-                                            .with(present.requests().begun(object.body())));
+                                            .with(present.requests().begun(object.body(), false)));
         }
     }
 

@@ -87,7 +87,7 @@ record LedgerEntry(
                 null,
                 borrowed,
                 false,
-                Requests.ANSWERED.begun(object.body()),
+                Requests.ANSWERED.begun(object.body(), found == null),
                 null,
                 found == null ? null : new Adoption(found, false));
     }
@@ -102,7 +102,7 @@ record LedgerEntry(
                 settled,
                 present,
                 false,
-                requests.begun(object.body()),
+                requests.begun(object.body(), isGone),
                 identifier,
                 adoption);
     }

@@ -70,6 +70,9 @@ final class LedgerJson {
         if (!requests.equals(Requests.ANSWERED)) {
             Instant lateUntil = requests.isUnderWay() ? Instant.MAX : requests.lateUntil();
             object.put("late-until", lateUntil.toString()).putArray("late").addAll(requests.bodies());
+            if (requests.areFirst()) {
+                object.put("late-first", true);
+            }
         }
     }
 
@@ -104,7 +107,8 @@ final class LedgerJson {
                                 object.path("late")
                                         .valueStream()
                                         .map(ObjectNode.class::cast)
-                                        .toList())
+                                        .toList(),
+                                object.path("late-first").asBoolean())
                         : Requests.ANSWERED,
                 object.get("identifier"),
                 isCreated(key, object)

@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.kit.objects;
 
+import java.util.Set;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.BackendException;
@@ -38,6 +39,8 @@ final class Ledgers {
     private final Map<TargetId, Ledger> ledgers = new ConcurrentSkipListMap<>();
     private final ObjectOwners owners = new ObjectOwners();
     private final Map<ObjectKey, LedgerEntry> unverified = new ConcurrentHashMap<>();
+
+    private final Set<ObjectKey> heldBack = ConcurrentHashMap.newKeySet();
 
     private Ledgers(List<TargetId> targets, Function<TargetId, LedgerStore> stores, InstantSource clock)
             throws IOException {
@@ -115,6 +118,7 @@ final class Ledgers {
             }
         }
         keys.forEach(key -> owners.put(key, target));
+        keys.forEach(heldBack::remove);
     }
 
     /** Refuses keys that another target has. */
@@ -179,10 +183,30 @@ final class Ledgers {
 
             @Override
             public boolean isOfOthers(ObjectKey key) {
-                TargetId owner = owners.get(key);
-                return owner != null && !owner.equals(target) && of(owner).knows(key);
+                return Ledgers.this.isOfOthers(target, key);
             }
         };
+    }
+
+    /** Whether another target has an object. */
+    boolean isOfOthers(TargetId target, ObjectKey key) {
+        TargetId owner = owners.get(key);
+        return owner != null && !owner.equals(target) && of(owner).knows(key);
+    }
+
+    /** An object was not written, because somebody else has made it. */
+    void noteHeldBack(ObjectKey key) {
+        heldBack.add(key);
+    }
+
+    /** Whether an object is known to be somebody else's, so that no change of the target deletes it. */
+    boolean isForeign(TargetId target, ObjectKey key) {
+        return !has(target, key) && (heldBack.contains(key) || isOfOthers(target, key));
+    }
+
+    /** Whether the target has an object, or had it by the ledger of a backup. */
+    boolean has(TargetId target, ObjectKey key) {
+        return (of(target).knows(key) && !of(target).isGone(key)) || unverified.containsKey(key);
     }
 
     /** What an endpoint has accepted of one kind from some targets, by name. */

@@ -57,14 +57,19 @@ record ObjectsObserver(
                 .collect(Collectors.groupingBy(object -> object.key().endpoint()));
         for (var endpoint : endpoints.entrySet()) {
             hosts.require(target, endpoint.getKey());
-            differences.addAll(
-                    new Comparison(client.forTarget(target), secrets).of(endpoint.getKey(), endpoint.getValue()));
+            differences.addAll(new Comparison(client.forTarget(target), secrets, key -> showsValues(target, key))
+                    .of(endpoint.getKey(), endpoint.getValue()));
         }
         ledgers.of(target)
                 .dropped(system, content.objects())
                 .forEach(object -> differences.add(
                         Comparison.difference(object.origin(), object.key().toString(), "nothing")));
         return differences;
+    }
+
+    /** Naming an object in a configuration gives no right to read what somebody else has in it. */
+    private boolean showsValues(TargetId target, ObjectKey key) {
+        return !ledgers.isOfOthers(target, key) && (client.decidesTakeOvers() || ledgers.has(target, key));
     }
 
     @Override

@@ -29,13 +29,13 @@ final class Previews {
     private final ChangeInfo change;
     private final Comparison comparison;
 
-    Previews(SystemClient client, TargetId target, Ledger ledger, Recognizer recognizer, ChangeInfo change) {
+    Previews(SystemClient client, TargetId target, Ledgers ledgers, Recognizer recognizer, ChangeInfo change) {
         this.change = change;
         this.target = target;
         this.recognizer = recognizer;
         this.client = client;
-        this.comparison = new Comparison(client);
-        this.ledger = ledger;
+        this.comparison = new Comparison(client, SecretMembers.BY_CLIENT, key -> !ledgers.isOfOthers(target, key));
+        this.ledger = ledgers.of(target);
     }
 
     List<Preview> of(Map<URI, SystemContent> wanted) {

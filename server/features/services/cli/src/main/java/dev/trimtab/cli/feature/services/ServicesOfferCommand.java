@@ -1,5 +1,6 @@
 package dev.trimtab.cli.feature.services;
 
+import dev.trimtab.cli.common.ConsentOption;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.cli.common.ChangeOptions;
@@ -55,6 +56,7 @@ final class ServicesOfferCommand implements Callable<Integer> {
     @Option(
             names = "--allow-hidden-effects",
             paramLabel = "KINDS",
+            completionCandidates = ConsentOption.Kinds.class,
             split = ",",
             description =
                     "accepts these kinds of destructive effects for the enterprise's users, at the targets that they may not read")
