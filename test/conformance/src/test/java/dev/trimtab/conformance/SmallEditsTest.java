@@ -197,7 +197,8 @@ class SmallEditsTest {
         assertThat(missing.status()).isEqualTo(404);
         assertThat(missing.body().path("importable")).hasSize(1);
 
-        JsonNode deleted = change("delete", guest, "'import': true");
+        JsonNode deleted =
+                send("POST", TRANSACTIONS + "?allow-effects=delete", body("delete", guest, "'import': true"));
         assertThat(names("user")).containsExactly("noc");
 
         undo(deleted);
@@ -366,7 +367,7 @@ class SmallEditsTest {
     private JsonNode goBack(long revision) {
         Clients.Answer set = clients.rest("POST", wayBack(revision), "", "");
         assertThat(set.status()).as("%s", set).isEqualTo(201);
-        send("POST", "/api/v1/change-sets/" + set.body().path("id").asText() + "/commit", "{}");
+        send("POST", "/api/v1/change-sets/" + set.body().path("id").asText() + "/commit?allow-effects=delete", "{}");
         return set.body();
     }
 
