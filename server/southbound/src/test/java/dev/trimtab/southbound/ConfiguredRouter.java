@@ -263,8 +263,12 @@ final class ConfiguredRouter implements AutoCloseable {
 
     /** Takes back most of what is configured, at a device that does not tell how much more it has. */
     CommitResult undoMost(CommitResult change) {
+        return delivered(commitUndoOfMost(change));
+    }
+
+    CommitResult commitUndoOfMost(CommitResult change) {
         var terms = Terms.NONE.allowing(Consent.of(DestructiveEffect.Kind.DELETE));
-        return delivered(server.service().rollbacks().rollBack(new RollbackCommand(TestServer.ADMIN, change.index(), terms), () -> false));
+        return server.service().rollbacks().rollBack(new RollbackCommand(TestServer.ADMIN, change.index(), terms), () -> false);
     }
 
     BackendService service() {

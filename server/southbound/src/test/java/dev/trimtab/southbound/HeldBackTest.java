@@ -97,16 +97,13 @@ class HeldBackTest {
         await().until(() -> device.at(MTU).equals("9000"));
     }
 
-    @Test
-    void deleteAndUndoOfSuchAValueAreHeldBackToo() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void deleteAndUndoOfSuchAValueAreHeldBackToo(boolean isUndo) {
         CommitResult change = router.set(MTU, "9000");
         device.configure(MTU, "1400");
 
-        CommitResult deletion = commit(delete(MTU));
-        assertHeldBack(deletion, MTU);
-        router.undo(deletion);
-
-        assertHeldBack(router.undo(change), MTU);
+        assertHeldBack(isUndo ? router.undo(change) : commit(delete(MTU)), MTU);
         assertThat(device.at(MTU)).isEqualTo("1400");
     }
 
@@ -212,7 +209,7 @@ class HeldBackTest {
         CommitResult change = router.set(FILTER, PERMIT);
         device.conceal();
 
-        router.server.service().rollbacks().rollBack(TestServer.ADMIN, change.index(), "", false);
+        var _ = router.commitUndoOfMost(change);
 
         await().until(() -> !device.at(FILTER).contains("lab"));
         assertThat(device.at(FILTER)).isEmpty();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.log.TargetResult;
@@ -303,7 +304,7 @@ class ReadBackTest {
         assertThat(hashes).hasValue(2);
         assertThat(compare().additions()).isEmpty();
 
-        outcome(delete(ANN));
+        result(server.commitAllowing(DestructiveEffect.Kind.DELETE, delete(ANN)));
 
         assertThat(device().at(ANN)).isEmpty();
     }

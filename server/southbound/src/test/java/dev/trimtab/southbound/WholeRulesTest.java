@@ -38,7 +38,7 @@ class WholeRulesTest {
         CommitResult change = router.set(ACL + rule, value);
         device.conceal();
 
-        router.server.service().rollbacks().rollBack(TestServer.ADMIN, change.index(), "", false);
+        var _ = router.commitUndoOfMost(change);
 
         await().atMost(Duration.ofSeconds(60)).until(() -> device.at(ACL).isEmpty());
     }

@@ -55,17 +55,17 @@ class PolicyAuthorizerTest {
         return decide(POLICY, groups, "someone", action, target);
     }
 
-    /** Letters: r read, w write, s subscribe, b rollback, a admin, u audit, v reveal, c call; small for part of the target, capital for all of it. */
+    /** Letters: r read, w write, s subscribe, b rollback, a admin, u audit, v reveal, c call, t take-over; small for part of the target, capital for all of it. */
     @ParameterizedTest(name = "groups: {0}")
     @CsvSource({
         // groups,                             acme,   other,  system
-        "administrator,                         RWSBAVC,RWSBAVC,RWSBAUVC",
+        "administrator,                         RWSBAVCT,RWSBAVCT,RWSBAUVCT",
         "enterprise-administrator,              RWSBAVC,RWSBAVC,''",
         "operator,                              RWSBC,  RWSBC,  RwSc",
         "reader,                                rs,     rs,     RS",
         "auditor,                               rs,     rs,     RSU",
         "reader subscriber-data,                RS,     RS,     RS",
-        "administrator@acme,                    RWSBAVC,'',     rs",
+        "administrator@acme,                    RWSBAVCT,'',     rs",
         "enterprise-administrator@acme,         RWSBAVC,'',     rs",
         "operator@acme,                         RWSBC,  '',     rs",
         "reader@acme,                           rs,     '',     rs",

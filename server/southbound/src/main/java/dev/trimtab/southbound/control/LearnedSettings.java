@@ -63,7 +63,6 @@ final class LearnedSettings {
         } catch (FailureException e) {
             log.atWarn()
                     .addKeyValue("target", id)
-                    .addKeyValue("settings", learned)
                     .addKeyValue("reason", e.failure().message())
                     .log("the backend needs settings that cannot be stored; they are used all the same");
         } catch (InterruptedException _) {

@@ -115,6 +115,7 @@ public record DevicePlanner(DeliveryState state, DeviceReads reads, long term) {
             } catch (BackendRefusedException _) {
                 // The undo would lose values of others, which were not saved.
             }
+            throw reads.unreadUndo(false);
         }
         throw reads.unread(state.policy());
     }
