@@ -59,7 +59,7 @@ class PolicyAuthorizerTest {
     @ParameterizedTest(name = "groups: {0}")
     @CsvSource({
         // groups,                             acme,   other,  system
-        "administrator,                         RWSBAVCT,RWSBAVCT,RWSBAUVCT",
+        "administrator,                         RWSBAVCT,RWSBAVCT,RWSBAUVC",
         "enterprise-administrator,              RWSBAVC,RWSBAVC,''",
         "operator,                              RWSBC,  RWSBC,  RwSc",
         "reader,                                rs,     rs,     RS",
