@@ -68,6 +68,9 @@ export class MyDevicesPage {
 
   /** The answer to "Can it connect?". */
   protected answer(device: MyDevice): string {
+    if (device.card === 'none' && this.unconfirmed() === this.key(device)) {
+      return 'Your report is recorded, but the network may still serve this device. If it was stolen, call your administrator now.';
+    }
     if (isWithdrawn(device)) {
       if (device.session !== 'ended' && this.unconfirmed() === this.key(device)) {
         return 'Its SIM card is suspended, but the network has not confirmed that. If it was stolen, call your administrator now.';

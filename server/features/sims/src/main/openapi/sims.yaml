@@ -65,7 +65,7 @@ paths:
       tags: [targets]
       summary: Suspend the SIM card of one of your devices
       description: >-
-        The history names you. A card that is suspended or retired stays as it is. Any device that is not yours does not exist.
+        The history names you. A card that is suspended or retired keeps its status. Any device that is not yours does not exist.
         No lock, approval rule or owner refuses the change. The answer waits up to 10 seconds for the core.
       responses:
         <<: *read-one

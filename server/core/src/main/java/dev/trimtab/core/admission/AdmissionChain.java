@@ -129,6 +129,15 @@ public final class AdmissionChain {
                         .anyMatch(check -> check.knowsEffectsIn(change.model()) && check.onlySuspends(change));
     }
 
+    /** As {@link AdmissionCheck#suspendingWithUndo}, for all checks and the targets of a transaction. */
+    public List<Operation> suspendingWithUndo(Map<TargetId, TargetChange> undone) {
+        List<Operation> all = new ArrayList<>();
+        undone.forEach((target, change) -> targets.find(target)
+                .ifPresent(view ->
+                        checks.forEach(check -> all.addAll(check.suspendingWithUndo(view.snapshot(), change)))));
+        return all;
+    }
+
     /** As {@link AdmissionCheck#goingWith}, for all checks. */
     public List<Operation> goingWith(Set<TargetId> removed) {
         return checks.stream()

@@ -91,6 +91,11 @@ public interface AdmissionCheck {
         return false;
     }
 
+    /** Returns the operations that keep SIM cards suspended, when an unconfirmed change of a target is undone. They are part of that undo. */
+    default List<Operation> suspendingWithUndo(TargetSnapshot present, TargetChange undone) {
+        return List.of();
+    }
+
     /** Returns the operations on {@code system} that remove its settings for some targets, when a request deletes those targets. */
     default List<Operation> goingWith(Set<TargetId> removed) {
         return List.of();

@@ -564,7 +564,8 @@ public final class ConfirmedCommits {
             Rollback rollback = Rollback.pastSuspensions(transaction, targets, transactions.admission()::onlySuspends);
             rollback.requireNoConflict(store, _ -> false);
             String comment = "transaction " + transaction.index() + " " + why;
-            Command command = rollback.command(RollbackCommand.automatic(source, by, transaction.index(), comment));
+            Command command = rollback.command(RollbackCommand.automatic(source, by, transaction.index(), comment))
+                    .followedBy(transactions.admission().suspendingWithUndo(transaction.targets()));
             CommitResult result = transactions.commitUndo(
                     command.withLineages(Map.copyOf(
                                     Maps.transformValues(command.lineages(), one -> one.keepingDrift(source))))

@@ -49,7 +49,7 @@ public record Drift(
         boolean hasLostMost) {
     static final int EDITS_MAX = 1000;
     public static final String NOT_ADOPTABLE =
-            "the backend does not give what differs in the terms of the model, so it cannot be adopted; an adapter needs an inspector for that. Change the configuration, or correct the backend";
+            "the backend does not give what differs in the terms of the model, so it cannot be adopted. To keep what the backend has, make the same change in the configuration, or import it if the adapter can. To give the backend the configuration, run 'trimtab drift' with --correct";
 
     public Drift {
         edits = List.copyOf(edits);

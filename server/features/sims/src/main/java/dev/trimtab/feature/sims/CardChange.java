@@ -1,8 +1,11 @@
 package dev.trimtab.feature.sims;
 
 import dev.trimtab.core.admission.SnapshotChange;
+import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.read.DataNode;
+import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import java.util.ArrayList;
@@ -10,6 +13,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -49,6 +53,20 @@ record CardChange(Path path, DataNode before, DataNode after) {
             }
         }
         return changes;
+    }
+
+    /** The configuration without an unconfirmed change; empty if that change has migrated the target, or is of another model. */
+    static Optional<TargetSnapshot> without(TargetChange change, TargetSnapshot present) {
+        return Optional.of(change)
+                .filter(_ -> change.migrated().isEmpty()
+                        && change.model().equals(present.model().id()))
+                .map(_ -> new TargetSnapshot(
+                        present.target(),
+                        present.served(),
+                        present.revision(),
+                        present.transaction(),
+                        present.time(),
+                        TreeEdits.applied(present.intended(), present.model(), TreeEdits.reverse(change.edits()))));
     }
 
     private static void addPlaces(List<PathElement> path, DataNode root, Set<Place> places) {

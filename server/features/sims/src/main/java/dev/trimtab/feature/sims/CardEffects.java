@@ -1,5 +1,6 @@
 package dev.trimtab.feature.sims;
 
+import dev.trimtab.access.ownership.Ownership;
 import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.admission.SnapshotChange;
 import dev.trimtab.core.admission.Verdict;
@@ -9,8 +10,10 @@ import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.DestructiveEffect.Kind;
 import dev.trimtab.core.command.Lineage;
+import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.RecordChange;
+import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
@@ -21,7 +24,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Names the changes of SIM cards that need consent, and ends the report of a lost card that gets its service back. Source: ADR 178. */
-record CardEffects(LostReports lost) implements AdmissionCheck {
+record CardEffects(LostReports lost, Ownership ownership) implements AdmissionCheck {
     private static final int NAMED_MAX = 20;
 
     @Override
@@ -54,6 +57,21 @@ record CardEffects(LostReports lost) implements AdmissionCheck {
         return isAutomatic
                 ? lost.overruled(target, card.after(), card.path())
                 : lost.ending(target, card.after(), revision);
+    }
+
+    /** A status that Git or a service owns needs an override, so {@link LostCardKeeper} suspends that card after the undo. */
+    @Override
+    public List<Operation> suspendingWithUndo(TargetSnapshot present, TargetChange undone) {
+        if (!knowsEffectsIn(undone.model()) || undone.isOnlyRendered()) {
+            return List.of();
+        }
+        return CardChange.without(undone, present).stream()
+                .flatMap(after -> CardChange.of(new SnapshotChange(present, after), undone.edits()).stream())
+                .filter(card -> CardSuspensions.isActive(card.after()) && lost.isOpen(present.target(), card.after()))
+                .map(card -> card.path().child("status"))
+                .filter(status -> !ownership.wouldBeSetBack(present, status))
+                .<Operation>map(status -> Operation.Replace.ofJson(present.target(), status, "\"suspended\""))
+                .toList();
     }
 
     @Override

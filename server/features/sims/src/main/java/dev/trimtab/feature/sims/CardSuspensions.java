@@ -65,6 +65,11 @@ final class CardSuspensions implements Suspensions {
     }
 
     static boolean isSuspended(DataNode card) {
-        return card.text("enable").equals("false") || !Set.of("", "active").contains(card.text("status"));
+        return card.text("enable").equals("false") || !isActive(card);
+    }
+
+    /** Whether the status is {@code active}. The card may be disabled all the same. */
+    static boolean isActive(DataNode card) {
+        return Set.of("", "active").contains(card.text("status"));
     }
 }

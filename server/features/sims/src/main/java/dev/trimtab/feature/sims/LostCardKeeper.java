@@ -29,8 +29,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Suspends a lost SIM card again when an automatic undo has given it service. Such an undo cannot be refused, and it knows nothing of a report
- * that came after the change that it takes back. Source: ADR 178.
+ * Suspends a lost SIM card again when an automatic undo has given it service. Such an undo cannot be refused. Only that of a confirmed commit
+ * keeps the card suspended by itself, unless Git or a service owns the status. Source: ADR 178.
  */
 final class LostCardKeeper {
     private static final Logger log = LoggerFactory.getLogger(LostCardKeeper.class);

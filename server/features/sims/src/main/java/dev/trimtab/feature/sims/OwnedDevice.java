@@ -12,8 +12,36 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** One device, with the little that its owner may know of it. */
-record OwnedDevice(TargetView view, String site, String id) {
+/**
+ * One device, with the little that its owner may know of it.
+ *
+ * @param configuration the present one, or the one that the undo of an unconfirmed commit would bring back
+ */
+record OwnedDevice(TargetView view, DataNode configuration, String site, String id) {
+
+    OwnedDevice(TargetView view, String site, String id) {
+        this(view, DataNode.root(view, Content.CONFIG), site, id);
+    }
+
+    /** The same device in another configuration. */
+    OwnedDevice in(DataNode other) {
+        return new OwnedDevice(view, other, site, id);
+    }
+
+    boolean exists() {
+        return device(Content.CONFIG).exists();
+    }
+
+    boolean hasService() {
+        return status().equals("active");
+    }
+
+    /** Its SIM card as the present configuration has it. */
+    DataNode presentCard() {
+        return DataNode.root(view, Content.CONFIG)
+                .entry("site", "site-id", site)
+                .entry("sim-card", "sim-id", cardId());
+    }
 
     TargetId target() {
         return view.snapshot().target();
@@ -77,6 +105,6 @@ record OwnedDevice(TargetView view, String site, String id) {
     }
 
     private DataNode site(Content content) {
-        return DataNode.root(view, content).entry("site", "site-id", site);
+        return (content == Content.CONFIG ? configuration : DataNode.root(view, content)).entry("site", "site-id", site);
     }
 }

@@ -46,7 +46,7 @@ public record SimsFeature(Kernel kernel, Erasures erasures, BackendService backe
     @Override
     public List<AdmissionCheck> checks() {
         return List.of(
-                new CardEffects(new LostReports(kernel.store())),
+                new CardEffects(new LostReports(kernel.store()), ownership),
                 new SuspensionOverrides(ownership),
                 new ImsiWarnings(kernel.targets(), kernel.authorizer()));
     }
