@@ -20,6 +20,11 @@ public record TargetId(String value) implements Comparable<TargetId> {
         }
     }
 
+    /** Returns whether a text can be the name of a target. */
+    public static boolean isValid(String name) {
+        return SHAPE.matcher(name).matches();
+    }
+
     @Override
     public int compareTo(TargetId other) {
         return value.compareTo(other.value);

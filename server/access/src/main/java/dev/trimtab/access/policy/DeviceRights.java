@@ -18,6 +18,7 @@ final class DeviceRights {
         String name =
                 action.elements().size() == 4 ? action.elements().get(2).keys().get("name") : null;
         if (name == null
+                || !TargetId.isValid(name)
                 || !target.equals(TargetId.SYSTEM)
                 || !action.elements().get(1).name().equals("targets")
                 || !ACTIONS.contains(action.elements().getLast().name())) {
