@@ -75,10 +75,11 @@ final class Bodies {
 
     /** The {@link #POOL} of a group, for people and for comparison. */
     static String pool(JsonNode group) {
+        String dns = network(group, "dns-primary").asText("");
         return "subnet %s, DNS server %s, MTU %s"
                 .formatted(
                         network(group, "ue-ip-pool").asText(),
-                        network(group, "dns-primary").asText("none"),
+                        dns.isEmpty() ? "none" : dns,
                         network(group, "mtu").asText());
     }
 

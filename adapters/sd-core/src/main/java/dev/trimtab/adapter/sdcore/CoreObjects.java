@@ -1,5 +1,7 @@
 package dev.trimtab.adapter.sdcore;
 
+import dev.trimtab.adapter.kit.BackendUnavailableException;
+import dev.trimtab.model.TargetId;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
@@ -41,6 +43,19 @@ final class CoreObjects {
         return attached != null && !attached.isClaimed(key);
     }
 
+    /** Whether another target than this one has the object at this address. */
+    boolean isOfOtherTarget(TargetId target, ObjectKey key) {
+        ClientContext attached = context;
+        return attached != null && attached.owner(key).filter(owner -> !owner.equals(target)).isPresent();
+    }
+
+    /** Whether neither this target has written the object, nor another target has it. */
+    boolean isNew(TargetId target, ObjectKey key) {
+        ClientContext attached = context;
+        return (attached == null || !attached.hasWritten(target, key)) && !isOfOtherTarget(target, key);
+    }
+
+    /** A webconsole whose database fails answers with an empty list, so only {@link #read} shows that an object is missing. */
     Set<String> names(URI core, ObjectKind kind) throws BackendException {
         URI uri = Kinds.uri(core, kind);
         Answer answer = CoreReads.get(http, uri);
@@ -54,9 +69,14 @@ final class CoreObjects {
 
     Optional<JsonNode> read(ObjectKey key) throws BackendException {
         Answer answer = CoreReads.get(http, Kinds.uri(key));
-        return answer.status() == 404
-                ? Optional.empty()
-                : Optional.of(answer.orRefuse(key.toString()).json());
+        if (answer.status() == 404) {
+            return Optional.empty();
+        }
+        JsonNode body = answer.orRefuse(key.toString()).json();
+        if (!body.isObject() || body.isEmpty()) {
+            throw BackendUnavailableException.unread(key + " cannot be read: the core answered " + answer.status() + " without the object");
+        }
+        return Optional.of(body);
     }
 
     /**

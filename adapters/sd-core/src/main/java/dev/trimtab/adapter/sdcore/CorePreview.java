@@ -85,8 +85,7 @@ final class CorePreview {
     }
 
     private static boolean isOfSmf(WantedObject object) {
-        return object.key().kind().equals(Kinds.DEVICE_GROUP)
-                || object.key().kind().equals(Kinds.NETWORK_SLICE);
+        return Takeover.isSliceOrGroup(object.key());
     }
 
     private static boolean isKeys(ObjectKey key) {

@@ -1,5 +1,7 @@
 package dev.trimtab.adapter.sdcore;
 
+import dev.trimtab.adapter.kit.ChangeInfo;
+import dev.trimtab.adapter.kit.objects.ChangeSource;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -133,12 +135,11 @@ final class SdCoreClient implements SystemClient {
     }
 
     @Override
-    public void check(URI endpoint, List<WantedObject> puts, List<ObjectKey> deletes) throws BackendException {
-        new CoreCheck(objects, endpoint, puts, deletes).run(new Takeover(objects, endpoint, puts));
+    public void check(URI endpoint, List<WantedObject> puts, List<ObjectKey> deletes, ChangeSource source) throws BackendException {
+        new CoreCheck(objects, endpoint, puts, deletes).run(new Takeover(objects, puts, source));
         attached().groups().check(puts);
         if (Stream.concat(puts.stream().map(WantedObject::key), deletes.stream())
-                .anyMatch(key ->
-                        key.kind().equals(Kinds.DEVICE_GROUP) || key.kind().equals(Kinds.NETWORK_SLICE))) {
+                .anyMatch(Takeover::isSliceOrGroup)) {
             attached().masks().note(endpoint);
             if (attached().sessions().note(endpoint, puts, deletes)) {
                 attached().context().changed(endpoint);
@@ -152,10 +153,15 @@ final class SdCoreClient implements SystemClient {
     }
 
     @Override
-    public Optional<String> preview(URI endpoint, List<WantedObject> puts, List<ObjectKey> deletes)
+    public Optional<String> preview(URI endpoint, List<WantedObject> puts, List<ObjectKey> deletes, ChangeInfo change, ChangeSource source)
             throws BackendException {
+        for (WantedObject object : puts) {
+            if (Takeover.isSliceOrGroup(object.key()) && objects.isOfOtherTarget(source.target(), object.key())) {
+                throw new BackendRefusedException(object.key() + " belongs to another target");
+            }
+        }
         try {
-            var takeover = new Takeover(objects, endpoint, puts);
+            var takeover = new Takeover(objects, puts, source);
             new CoreCheck(objects, endpoint, puts, deletes).run(takeover);
             attached().groups().check(puts);
             return Optional.of(CorePreview.of(objects, endpoint, puts, deletes, takeover::preview));
@@ -321,7 +327,8 @@ final class SdCoreClient implements SystemClient {
             if (!names.containsKey(key.kind())) {
                 names.put(key.kind(), objects.names(core, key.kind()));
             }
-            if (names.getOrDefault(key.kind(), Set.of()).contains(key.name())) {
+            Set<String> listed = names.getOrDefault(key.kind(), Set.of());
+            if (listed.isEmpty() || listed.contains(key.name())) {
                 objects.read(key).ifPresent(body -> held.put(key, body));
             }
         }
@@ -398,14 +405,36 @@ final class SdCoreClient implements SystemClient {
             isRecognised |= own.contains(group);
             if (!own.contains(group)) {
                 served.forEach(imsi -> suspended.remove(cards.get(imsi)));
-            } else if (!served.isEmpty()) {
-                ObjectNode body = held.deepCopy();
-                body.withArrayProperty("imsis").removeIf(imsi -> served.contains(imsi.asText()));
-                attached().context().fence().check();
-                rewrite(group, body);
+            } else {
+                var _ = takeOut(group, held, served);
             }
         }
         return isRecognised ? suspended : Set.of();
+    }
+
+    @Override
+    public boolean suspendBeforeTakeOver(URI core, List<WantedObject> wanted, ChangeSource source) throws BackendException {
+        Set<String> barred = SimCards.barred(source.configuration());
+        if (barred.isEmpty()) {
+            return false;
+        }
+        boolean isWritten = false;
+        for (var group : new Takeover(objects, wanted, source).groups().entrySet()) {
+            isWritten |= takeOut(group.getKey(), group.getValue(), barred);
+        }
+        return isWritten;
+    }
+
+    /** Writes a group as the core has it, without some IMSIs. Returns false if it has none of them. */
+    private boolean takeOut(ObjectKey group, JsonNode held, Set<String> imsis) throws BackendException {
+        if (Collections.disjoint(imsis, Bodies.imsis(held))) {
+            return false;
+        }
+        ObjectNode body = held.deepCopy();
+        body.withArrayProperty("imsis").removeIf(imsi -> imsis.contains(imsi.asText()));
+        attached().context().fence().check();
+        rewrite(group, body);
+        return true;
     }
 
     @Override

@@ -160,6 +160,14 @@ final class SimCards {
         return cores;
     }
 
+    /** The IMSIs of all cards, with or without service. */
+    static Set<String> imsis(ConfigNode configuration) {
+        return configuration.entries("onf-site:site", "site-id").stream()
+                .flatMap(site -> site.entries("sim-card", "sim-id").stream())
+                .flatMap(card -> card.optionalText("imsi").stream())
+                .collect(Collectors.toSet());
+    }
+
     /** The IMSIs that only cards without service have. */
     static Set<String> barred(ConfigNode configuration) {
         Set<String> barred = new HashSet<>();

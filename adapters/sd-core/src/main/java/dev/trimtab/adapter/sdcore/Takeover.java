@@ -1,5 +1,10 @@
 package dev.trimtab.adapter.sdcore;
 
+import com.google.common.base.Suppliers;
+import java.util.function.Supplier;
+import java.util.Collections;
+import java.util.HashSet;
+import dev.trimtab.adapter.kit.objects.ChangeSource;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Strings;
 import com.google.common.collect.Sets;
@@ -26,33 +31,62 @@ final class Takeover {
     /** What the core has of the objects that the change takes over. */
     private final Map<ObjectKey, JsonNode> held = new HashMap<>();
 
-    private final List<WantedObject> puts;
+    /** The objects whose names are in use for other subscribers. They may be another enterprise's, so nothing of them is shown. */
+    private final Set<ObjectKey> inUse = new HashSet<>();
 
-    /** Asks the core only if the change has a slice or group that the core has not accepted from Trimtab before. */
-    Takeover(CoreObjects objects, URI core, List<WantedObject> puts) throws BackendException {
+    /** The groups that were read, and that no target has: those under the change's names, and those of the slices under its names. */
+    private final Map<ObjectKey, JsonNode> groups = new HashMap<>();
+
+    private final List<WantedObject> puts;
+    private final ChangeSource source;
+
+    /** Asks the core only for the slices and groups that it has not accepted from Trimtab before. */
+    Takeover(CoreObjects objects, List<WantedObject> puts, ChangeSource source) throws BackendException {
         this.puts = puts;
-        Map<String, JsonNode> slices = objects.accepted(core, Kinds.NETWORK_SLICE);
-        Map<String, JsonNode> groups = objects.accepted(core, Kinds.DEVICE_GROUP);
-        List<ObjectKey> first = puts.stream()
-                .map(WantedObject::key)
-                .filter(key -> isSlice(key)
-                        ? !slices.containsKey(key.name())
-                        : key.kind().equals(Kinds.DEVICE_GROUP) && !groups.containsKey(key.name()))
-                .toList();
-        Map<String, JsonNode> ofOthers =
-                first.isEmpty() ? new HashMap<>() : objects.all(core, Kinds.NETWORK_SLICE, slices);
-        // The ledger may be lost, so the name of the default class tells which slices Trimtab has written.
-        ofOthers.values()
-                .removeIf(slice -> Bodies.rules(slice).stream()
-                        .anyMatch(rule -> TrafficClasses.isOfDefaultFlow(rule.path("traffic-class"))));
-        for (ObjectKey key : first) {
-            if (isSlice(key)) {
-                Optional.ofNullable(ofOthers.get(key.name())).ifPresent(slice -> held.put(key, slice));
-            } else if (ofOthers.values().stream()
-                    .anyMatch(slice -> Bodies.groups(slice).contains(key.name()))) {
-                objects.read(key).ifPresent(group -> held.put(key, group));
+        this.source = source;
+        Supplier<Set<String>> cards = Suppliers.memoize(() -> SimCards.imsis(source.configuration()));
+        for (WantedObject object : puts) {
+            ObjectKey key = object.key();
+            JsonNode was = isSliceOrGroup(key) && objects.isNew(source.target(), key)
+                    ? objects.read(key).orElse(null)
+                    : null;
+            if (was != null) {
+                Set<String> imsis = isSlice(key) ? members(objects, key.endpoint(), was) : Bodies.imsis(was);
+                if (!isSlice(key)) {
+                    groups.put(key, was);
+                }
+                if (imsis.isEmpty() || !Collections.disjoint(imsis, cards.get())) {
+                    held.put(key, was);
+                } else {
+                    inUse.add(key);
+                }
             }
         }
+    }
+
+    /** Reads the groups of a slice, and returns their IMSIs. */
+    private Set<String> members(CoreObjects objects, URI core, JsonNode slice) throws BackendException {
+        Set<String> imsis = new HashSet<>();
+        for (String name : Bodies.groups(slice)) {
+            var key = new ObjectKey(Kinds.DEVICE_GROUP, core, name);
+            JsonNode group = SdCoreTranslation.isName(name) ? objects.read(key).orElse(null) : null;
+            if (group != null) {
+                imsis.addAll(Bodies.imsis(group));
+                if (objects.isNew(source.target(), key)) {
+                    groups.put(key, group);
+                }
+            }
+        }
+        return imsis;
+    }
+
+    /** Returns the groups in which the core may still serve cards of the configuration, as the core has them. */
+    Map<ObjectKey, JsonNode> groups() {
+        return groups;
+    }
+
+    static boolean isSliceOrGroup(ObjectKey key) {
+        return isSlice(key) || key.kind().equals(Kinds.DEVICE_GROUP);
     }
 
     /** Returns the lines of the preview for an object; empty unless the change takes it over. */
@@ -71,13 +105,16 @@ final class Takeover {
 
     /** Returns each difference that takes service away from devices, with what to set. */
     List<String> losses() {
-        Set<String> staying =
-                puts.stream().flatMap(put -> Bodies.imsis(put.body()).stream()).collect(Collectors.toSet());
+        Set<String> intended = held.isEmpty() ? new HashSet<>() : SimCards.barred(source.configuration());
+        puts.forEach(put -> intended.addAll(Bodies.imsis(put.body())));
         List<String> losses = new ArrayList<>();
         for (WantedObject object : puts) {
             JsonNode was = held.get(object.key());
-            if (was != null) {
-                (isSlice(object.key()) ? ofSlice(was, object.body()) : ofGroup(was, staying))
+            if (inUse.contains(object.key())) {
+                losses.add(object.origin() + ": this name is in use at the core by a " + object.key().kind().name()
+                        + " that has none of your SIM cards. Choose another name, or add its cards");
+            } else if (was != null) {
+                (isSlice(object.key()) ? ofSlice(was, object.body()) : ofGroup(was, intended))
                         .forEach(loss -> losses.add(object.origin() + ": " + loss));
             }
         }
@@ -121,9 +158,13 @@ final class Takeover {
         return losses;
     }
 
-    /** Names no IMSI, because the group at the core may be another enterprise's. */
-    private static List<String> ofGroup(JsonNode was, Set<String> staying) {
-        int lost = Sets.difference(Bodies.imsis(was), staying).size();
+    /**
+     * Names no IMSI, because the group at the core may have cards of another enterprise too.
+     *
+     * @param intended the IMSIs that the change serves, and those that the configuration bars
+     */
+    private static List<String> ofGroup(JsonNode was, Set<String> intended) {
+        int lost = Sets.difference(Bodies.imsis(was), intended).size();
         return lost == 0
                 ? List.of()
                 : List.of(lost

@@ -92,7 +92,7 @@ class SdCoreBackendTest {
     @Test
     void whatIsNotWantedAnyMoreIsDeletedAndTheWorkOfOthersStays() throws Exception {
         apply();
-        core.tamper(Kind.DEVICE_GROUP, "by-hand", JSON.createObjectNode());
+        core.tamper(Kind.DEVICE_GROUP, "by-hand", JSON.createObjectNode().put("group-name", "by-hand"));
 
         ((ArrayNode) configuration.at("/onf-site:site/0/slice")).remove(0);
         apply();

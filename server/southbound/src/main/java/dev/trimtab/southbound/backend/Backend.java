@@ -197,13 +197,18 @@ public interface Backend extends AutoCloseable {
      * @param hashes whether the device stores the value of a leaf in another form, although the model does not say so
      * @param lag how long after a change a read may still show what was there before
      * @param marksFromAbove whether only a read of the top node shows that a node in it is deactivated
+     * @param getsDefault the leaves whose default the server sends if they are not set, so that their values are always the server's
      */
     record Habits(
-            Predicate<SchemaNode> removesUnseen, Predicate<SchemaNode> hashes, Duration lag, boolean marksFromAbove) {
+            Predicate<SchemaNode> removesUnseen, Predicate<SchemaNode> hashes, Duration lag, boolean marksFromAbove, Predicate<SchemaNode> getsDefault) {
         public static final Habits STANDARD = new Habits(_ -> true, _ -> false, Duration.ZERO);
 
         public Habits(Predicate<SchemaNode> removesUnseen, Predicate<SchemaNode> hashes, Duration lag) {
             this(removesUnseen, hashes, lag, false);
+        }
+
+        public Habits(Predicate<SchemaNode> removesUnseen, Predicate<SchemaNode> hashes, Duration lag, boolean marksFromAbove) {
+            this(removesUnseen, hashes, lag, marksFromAbove, _ -> false);
         }
     }
 

@@ -183,7 +183,8 @@ public final class DeviceComparison {
             // No import can take a masked password.
             addAdditions(others, added -> settings.isStrict(added.path()) || !isMasked(added, hashed));
         } else {
-            addAdditions(extra.ofOthers(Path.ROOT, memory), added -> settings.isStrict(added.path()));
+            addAdditions(extra.ofOthers(Path.ROOT, memory), added -> settings.isStrict(added.path())
+ || given.model().root().descendant(added.path()).filter(reads.habits().getsDefault()).isPresent());
         }
         Set<Path> leftovers = addLeftovers(late, state.records().prior());
         leftovers.addAll(withoutPasswords(hashed));

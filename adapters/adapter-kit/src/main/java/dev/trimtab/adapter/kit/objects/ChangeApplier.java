@@ -1,5 +1,7 @@
 package dev.trimtab.adapter.kit.objects;
 
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.trimtab.adapter.kit.BackendException;
@@ -29,6 +31,8 @@ import java.util.concurrent.Executor;
 
 /** Applies the changes of an {@link ObjectsBackend}, and remembers for each target what was accepted and refused. Thread-safe. */
 final class ChangeApplier {
+    private static final Logger log = LoggerFactory.getLogger(ChangeApplier.class);
+
     private final SharedClient client;
     private final Ledgers ledgers;
     private final Storage storage;
@@ -133,11 +137,11 @@ final class ChangeApplier {
             change.apply(recoveries.getOrDefault(target, new TreeMap<>()), client, executor);
         } catch (BackendUnavailableException e) {
             if (change.awaitsRead()) {
-                var _ = change.suspend(ConfigNode.root(configuration.json()));
+                var _ = sendSuspensions(target, change, wanted);
             }
             throw e;
         } catch (BackendRefusedException e) {
-            boolean hasSuspended = change.suspend(ConfigNode.root(configuration.json()));
+            boolean hasSuspended = sendSuspensions(target, change, wanted);
             Map<URI, Attempt> now = new HashMap<>();
             for (URI system : change.failed()) {
                 SystemContent part = wanted.getOrDefault(system, SystemContent.NOTHING);
@@ -166,6 +170,29 @@ final class ChangeApplier {
                     before != null && before.entrySet().containsAll(now.entrySet()));
         }
         configurations.put(target, configuration.json());
+        ledgers.forgetBackup(target);
+    }
+
+    /** Sends the suspensions of a change that has failed, also for the objects that it was to take over. Returns whether they are in effect now. */
+    private boolean sendSuspensions(TargetId target, Change change, Map<URI, SystemContent> wanted) {
+        ChangeSource source = recognizer.source(target);
+        boolean isSent = change.suspend(source.configuration());
+        boolean isComplete = true;
+        for (URI system : change.failed()) {
+            List<WantedObject> first = wanted.getOrDefault(system, SystemContent.NOTHING).objects().stream()
+                    .filter(object -> !ledgers.hasWritten(target, object.key()))
+                    .toList();
+            try {
+                if (!first.isEmpty() && client.decidesTakeOvers()) {
+                    recognizer.require(target, system);
+                    isSent |= client.forTarget(target).suspendBeforeTakeOver(system, first, source);
+                }
+            } catch (BackendException e) {
+                isComplete = false;
+                log.atWarn().addKeyValue("target", target).addKeyValue("reason", e.reason()).log("suspensions not sent yet");
+            }
+        }
+        return isSent && isComplete;
     }
 
     List<Path> suspend(TargetId target, Configuration withheld) throws BackendException {
@@ -318,6 +345,7 @@ final class ChangeApplier {
         recoveries.getOrDefault(target, Map.of()).values().forEach(recovery -> recovery.discard(ledgers.of(target)));
         ledgers.of(target).save();
         recoveries.remove(target);
+        ledgers.forgetBackup(target);
         failed.remove(target);
         refused.remove(target);
         assigned.remove(target);

@@ -17,6 +17,12 @@ public interface ClientBatches {
      */
     default void check(URI endpoint, List<WantedObject> puts, List<ObjectKey> deletes) throws BackendException {}
 
+    /** Checks writes for a client that has to know where they come from. */
+    default void check(URI endpoint, List<WantedObject> puts, List<ObjectKey> deletes, ChangeSource source)
+            throws BackendException {
+        check(endpoint, puts, deletes);
+    }
+
     /**
      * Repeats those refusals of {@link Translation#combine} that protect other targets, which may have written since the translation.
      * Called together with {@link #check}.

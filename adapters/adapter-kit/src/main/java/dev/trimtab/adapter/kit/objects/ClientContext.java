@@ -44,6 +44,11 @@ public interface ClientContext {
         return Optional.empty();
     }
 
+    /** Whether a system has accepted an object from a target, also in a change that is not finished, or before a restored backup was made. */
+    default boolean hasWritten(TargetId target, ObjectKey key) {
+        return accepted(key).isPresent();
+    }
+
     /** The kit asks it before each call that writes. A client that reads or waits within such a call asks again before it writes. */
     default Fence fence() {
         return Fence.NONE;

@@ -42,6 +42,12 @@ public interface ClientPreview {
         return preview(endpoint, puts, deletes);
     }
 
+    /** Previews a change for a client that has to know where the writes come from. */
+    default Optional<String> preview(URI endpoint, List<WantedObject> puts, List<ObjectKey> deletes, ChangeInfo change, ChangeSource source)
+            throws BackendException {
+        return preview(endpoint, puts, deletes, change);
+    }
+
     /**
      * For a preview: refuses the deletions that the change would refuse. Has no side effects. May be called during a change.
      *

@@ -29,6 +29,16 @@ public interface ClientSuspensions {
         return Set.of();
     }
 
+    /**
+     * Suspends subscribers in the objects that a refused change was to take over, and leaves everything else as it is there.
+     *
+     * @param wanted the objects that the change asks of the system
+     * @return whether it has written anything
+     */
+    default boolean suspendBeforeTakeOver(URI system, List<WantedObject> wanted, ChangeSource source) throws BackendException {
+        return false;
+    }
+
     /** The nodes that a configuration suspends, and to which the accepted objects still give service. Calls no system. */
     default List<Path> suspensions(List<WantedObject> accepted, ConfigNode configuration) {
         List<WantedObject> next = withSuspensions(accepted, configuration);

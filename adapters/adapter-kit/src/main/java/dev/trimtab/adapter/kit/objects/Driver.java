@@ -95,7 +95,7 @@ final class Driver {
         Plan plan = recognizer.besideOtherRoutes(target, system, due);
         if (!plan.isEmpty()) {
             checkOtherTargets(target, plan.puts());
-            client.check(endpoint, plan.puts(), plan.deletes());
+            client.check(endpoint, plan.puts(), plan.deletes(), recognizer.source(target));
             portions.put(target, endpoint, plan, goal);
         }
         Plan rest = portions.rest(plan);

@@ -76,6 +76,11 @@ final class LedgerContext implements ClientContext {
     }
 
     @Override
+    public boolean hasWritten(TargetId target, ObjectKey key) {
+        return ledgers.hasWritten(target, key);
+    }
+
+    @Override
     public void requireRecognised(URI system) throws BackendUnavailableException {
         recognizer.requireRecognised(system);
     }

@@ -38,6 +38,8 @@ final class Ledgers {
     private final Map<TargetId, Ledger> ledgers = new ConcurrentSkipListMap<>();
     private final ObjectOwners owners = new ObjectOwners();
     private final Map<ObjectKey, LedgerEntry> unverified = new ConcurrentHashMap<>();
+    /** The objects that a restored backup names as accepted. The ledger lacks those that have changed since. */
+    private final Map<ObjectKey, TargetId> writtenBeforeBackup = new ConcurrentHashMap<>();
 
     private Ledgers(List<TargetId> targets, Function<TargetId, LedgerStore> stores, InstantSource clock)
             throws IOException {
@@ -70,7 +72,24 @@ final class Ledgers {
     Map<ObjectKey, LedgerEntry> restored(TargetId target) throws IOException {
         Map<ObjectKey, LedgerEntry> restored = stores.apply(target).restored();
         unverified.putAll(restored);
+        restored.forEach((key, entry) -> {
+            if (entry.settled() != null) {
+                writtenBeforeBackup.put(key, target);
+            }
+        });
         return restored;
+    }
+
+    /** See {@link ClientContext#hasWritten}. */
+    boolean hasWritten(TargetId target, ObjectKey key) {
+        return of(target).settledBody(key).isPresent()
+                || of(target).accepted(key).isPresent()
+                || target.equals(writtenBeforeBackup.get(key));
+    }
+
+    /** The target has applied a whole configuration, or is removed, so its backup says nothing any more. */
+    void forgetBackup(TargetId target) {
+        writtenBeforeBackup.values().removeIf(target::equals);
     }
 
     /** The targets that have or had something somewhere. */

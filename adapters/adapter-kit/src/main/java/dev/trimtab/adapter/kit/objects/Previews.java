@@ -24,14 +24,16 @@ import java.util.stream.Stream;
 final class Previews {
     private final SystemClient client;
     private final TargetId target;
+    private final ChangeSource source;
     private final Ledger ledger;
     private final Recognizer recognizer;
     private final ChangeInfo change;
     private final Comparison comparison;
 
-    Previews(SystemClient client, TargetId target, Ledger ledger, Recognizer recognizer, ChangeInfo change) {
+    Previews(SystemClient client, ChangeSource source, Ledger ledger, Recognizer recognizer, ChangeInfo change) {
         this.change = change;
-        this.target = target;
+        this.source = source;
+        this.target = source.target();
         this.recognizer = recognizer;
         this.client = client;
         this.comparison = new Comparison(client);
@@ -121,7 +123,7 @@ final class Previews {
             Set<ObjectKey> gone = new HashSet<>();
             String drift = drift(endpoint, puts, deletes, gone);
             puts = sent(puts, gone, waiting);
-            Optional<String> own = client.preview(endpoint, puts, deletes, change);
+            Optional<String> own = client.preview(endpoint, puts, deletes, change, source);
             text.append(own.isPresent() ? own.get() : names(endpoint, puts, deletes, moves, gone))
                     .append(drift);
             if (!deletes.isEmpty()) {

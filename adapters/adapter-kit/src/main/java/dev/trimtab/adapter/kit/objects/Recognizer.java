@@ -129,6 +129,11 @@ final class Recognizer implements AllowedHosts, AutoCloseable {
         configurations.compute(target, (_, _) -> configuration);
     }
 
+    /** Returns a target with its newest configuration. */
+    ChangeSource source(TargetId target) {
+        return new ChangeSource(target, ConfigNode.root(configurations.getOrDefault(target, MissingNode.getInstance())));
+    }
+
     @Override
     public void require(TargetId target, URI endpoint) throws BackendException {
         hosts.require(target, endpoint);
@@ -136,8 +141,7 @@ final class Recognizer implements AllowedHosts, AutoCloseable {
             List<String> waiting = client
                     .forTarget(target)
                     .suspensions(
-                            ledgers.of(target).settled(endpoint),
-                            ConfigNode.root(configurations.getOrDefault(target, MissingNode.getInstance())))
+                            ledgers.of(target).settled(endpoint), source(target).configuration())
                     .stream()
                     .map(node ->
                             String.join(" ", node.elements().getLast().keys().values()))

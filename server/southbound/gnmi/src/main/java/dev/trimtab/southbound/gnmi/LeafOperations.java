@@ -72,7 +72,7 @@ final class LeafOperations {
                 compareEntries(child, old, next, isNew);
             } else if (!next.isEmpty()) {
                 write(old.isEmpty() || isNew ? null : old.getFirst(), next.getFirst());
-            } else if (needsDefault(child)) {
+            } else if (needsDefault(paths, child)) {
                 Object value = child.type().parse(child.defaults().getFirst());
                 if (isNew || old.isEmpty() || !old.getFirst().node().body().equals(value)) {
                     update(path, child, value);
@@ -84,7 +84,7 @@ final class LeafOperations {
     }
 
     /** Whether the device has to be told the default of a leaf that is not set. */
-    private boolean needsDefault(SchemaNode node) {
+    static boolean needsDefault(DevicePaths paths, SchemaNode node) {
         return node.kind() == Kind.LEAF
                 && !node.defaults().isEmpty()
                 && node.choices().isEmpty()

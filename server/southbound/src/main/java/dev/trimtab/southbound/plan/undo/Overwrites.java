@@ -88,7 +88,7 @@ public record Overwrites(ChangedNodes changed, TargetSnapshot intended, Delivery
                     nodes.put(at.path(), new Node(at.path(), Kind.UNKNOWN, candidate(at, present), at.path()));
                 } else if (isUnknown && isEditedPassword(at, present)) {
                     nodes.put(at.path(), new Node(at.path(), Kind.UNKNOWN));
-                } else if (wasConfigured ? (keepsGaps || isShown) && !isUnknown && isDrift(at, shown) : isShown) {
+                } else if (wasConfigured ? (keepsGaps || isShown) && !isUnknown && isDrift(at, shown) : isShown && !isSentDefault(at, shown)) {
                     ChangedNodes.describe(shown, at, at.path(), nodes);
                 }
             }
@@ -211,6 +211,12 @@ public record Overwrites(ChangedNodes changed, TargetSnapshot intended, Delivery
                                 .filter(entry -> earlier.stream()
                                         .allMatch(one -> one.read(entry.id()).isEmpty()))
                                 .isPresent());
+    }
+
+    /** Whether the device shows a default that this server sends for a leaf that is not set. */
+    private boolean isSentDefault(Instance at, TargetSnapshot shown) {
+        return reads.habits().getsDefault().test(at.schema())
+                && shown.read(at.id()).filter(node -> Nodes.isDefault(at.schema(), node)).isPresent();
     }
 
     /** Whether a node differs from the configuration. Without read-back, it is not known which nodes the device hides. */
