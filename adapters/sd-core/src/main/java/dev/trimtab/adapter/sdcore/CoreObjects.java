@@ -1,15 +1,15 @@
 package dev.trimtab.adapter.sdcore;
 
-import dev.trimtab.adapter.kit.BackendUnavailableException;
-import dev.trimtab.model.TargetId;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
+import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.http.Answer;
 import dev.trimtab.adapter.kit.http.JsonHttp;
 import dev.trimtab.adapter.kit.objects.ClientContext;
 import dev.trimtab.adapter.kit.objects.ObjectKey;
 import dev.trimtab.adapter.kit.objects.ObjectKind;
+import dev.trimtab.model.TargetId;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.Map;
@@ -46,7 +46,8 @@ final class CoreObjects {
     /** Whether another target than this one has the object at this address. */
     boolean isOfOtherTarget(TargetId target, ObjectKey key) {
         ClientContext attached = context;
-        return attached != null && attached.owner(key).filter(owner -> !owner.equals(target)).isPresent();
+        return attached != null
+                && attached.owner(key).filter(owner -> !owner.equals(target)).isPresent();
     }
 
     /** Whether neither this target has written the object, nor another target has it. */
@@ -74,7 +75,8 @@ final class CoreObjects {
         }
         JsonNode body = answer.orRefuse(key.toString()).json();
         if (!body.isObject() || body.isEmpty()) {
-            throw BackendUnavailableException.unread(key + " cannot be read: the core answered " + answer.status() + " without the object");
+            throw BackendUnavailableException.unread(
+                    key + " cannot be read: the core answered " + answer.status() + " without the object");
         }
         return Optional.of(body);
     }

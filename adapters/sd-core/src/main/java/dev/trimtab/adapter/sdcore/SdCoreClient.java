@@ -1,18 +1,18 @@
 package dev.trimtab.adapter.sdcore;
 
-import dev.trimtab.adapter.kit.ChangeInfo;
-import dev.trimtab.adapter.kit.objects.ChangeSource;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
+import dev.trimtab.adapter.kit.ChangeInfo;
 import dev.trimtab.adapter.kit.Inspector;
 import dev.trimtab.adapter.kit.Remark;
 import dev.trimtab.adapter.kit.http.Answer;
 import dev.trimtab.adapter.kit.http.JsonHttp;
 import dev.trimtab.adapter.kit.objects.BulkWriter;
+import dev.trimtab.adapter.kit.objects.ChangeSource;
 import dev.trimtab.adapter.kit.objects.ClientContext;
 import dev.trimtab.adapter.kit.objects.Combination;
 import dev.trimtab.adapter.kit.objects.ConfigNode;
@@ -135,7 +135,8 @@ final class SdCoreClient implements SystemClient {
     }
 
     @Override
-    public void check(URI endpoint, List<WantedObject> puts, List<ObjectKey> deletes, ChangeSource source) throws BackendException {
+    public void check(URI endpoint, List<WantedObject> puts, List<ObjectKey> deletes, ChangeSource source)
+            throws BackendException {
         new CoreCheck(objects, endpoint, puts, deletes).run(new Takeover(objects, puts, source));
         attached().groups().check(puts);
         if (Stream.concat(puts.stream().map(WantedObject::key), deletes.stream())
@@ -153,7 +154,8 @@ final class SdCoreClient implements SystemClient {
     }
 
     @Override
-    public Optional<String> preview(URI endpoint, List<WantedObject> puts, List<ObjectKey> deletes, ChangeInfo change, ChangeSource source)
+    public Optional<String> preview(
+            URI endpoint, List<WantedObject> puts, List<ObjectKey> deletes, ChangeInfo change, ChangeSource source)
             throws BackendException {
         for (WantedObject object : puts) {
             if (Takeover.isSliceOrGroup(object.key()) && objects.isOfOtherTarget(source.target(), object.key())) {
@@ -413,7 +415,8 @@ final class SdCoreClient implements SystemClient {
     }
 
     @Override
-    public boolean suspendBeforeTakeOver(URI core, List<WantedObject> wanted, ChangeSource source) throws BackendException {
+    public boolean suspendBeforeTakeOver(URI core, List<WantedObject> wanted, ChangeSource source)
+            throws BackendException {
         Set<String> barred = SimCards.barred(source.configuration());
         if (barred.isEmpty()) {
             return false;

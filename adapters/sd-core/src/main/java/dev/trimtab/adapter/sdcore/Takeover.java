@@ -1,19 +1,18 @@
 package dev.trimtab.adapter.sdcore;
 
-import com.google.common.base.Suppliers;
-import java.util.function.Supplier;
-import java.util.Collections;
-import java.util.HashSet;
-import dev.trimtab.adapter.kit.objects.ChangeSource;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Strings;
+import com.google.common.base.Suppliers;
 import com.google.common.collect.Sets;
 import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.adapter.kit.objects.ChangeSource;
 import dev.trimtab.adapter.kit.objects.ObjectKey;
 import dev.trimtab.adapter.kit.objects.WantedObject;
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -21,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -111,7 +111,8 @@ final class Takeover {
         for (WantedObject object : puts) {
             JsonNode was = held.get(object.key());
             if (inUse.contains(object.key())) {
-                losses.add(object.origin() + ": this name is in use at the core by a " + object.key().kind().name()
+                losses.add(object.origin() + ": this name is in use at the core by a "
+                        + object.key().kind().name()
                         + " that has none of your SIM cards. Choose another name, or add its cards");
             } else if (was != null) {
                 (isSlice(object.key()) ? ofSlice(was, object.body()) : ofGroup(was, intended))

@@ -3,8 +3,8 @@ package dev.trimtab.adapter.sdcore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.trimtab.adapter.kit.BackendUnavailableException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.fixtures.sdcore.Kind;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -116,7 +116,8 @@ class TakeoverTest extends PhoneFixture {
                 .hasMessageNotContaining("of the IMSIs");
 
         assertThat(Bodies.imsis(held(Kind.DEVICE_GROUP, "hall-robots"))).containsExactly("208930100000013");
-        assertThat(held(Kind.DEVICE_GROUP, "hall-robots").findValuesAsText("mtu")).containsExactly("1492");
+        assertThat(held(Kind.DEVICE_GROUP, "hall-robots").findValuesAsText("mtu"))
+                .containsExactly("1492");
         acme.at("/slice/0").put("sst", "a");
         apply(acme);
     }
@@ -133,7 +134,8 @@ class TakeoverTest extends PhoneFixture {
 
     @Test
     void groupInNoSliceIsComparedToo() {
-        core.tamper(Kind.DEVICE_GROUP, "hall-scanners", Works.json("{'imsis': ['%s', '208930100000099']}".formatted(B)));
+        core.tamper(
+                Kind.DEVICE_GROUP, "hall-scanners", Works.json("{'imsis': ['%s', '208930100000099']}".formatted(B)));
 
         assertRefused(acme, "hall-scanners", "1 of the IMSIs");
     }

@@ -200,14 +200,22 @@ public interface Backend extends AutoCloseable {
      * @param getsDefault the leaves whose default the server sends if they are not set, so that their values are always the server's
      */
     record Habits(
-            Predicate<SchemaNode> removesUnseen, Predicate<SchemaNode> hashes, Duration lag, boolean marksFromAbove, Predicate<SchemaNode> getsDefault) {
+            Predicate<SchemaNode> removesUnseen,
+            Predicate<SchemaNode> hashes,
+            Duration lag,
+            boolean marksFromAbove,
+            Predicate<SchemaNode> getsDefault) {
         public static final Habits STANDARD = new Habits(_ -> true, _ -> false, Duration.ZERO);
 
         public Habits(Predicate<SchemaNode> removesUnseen, Predicate<SchemaNode> hashes, Duration lag) {
             this(removesUnseen, hashes, lag, false);
         }
 
-        public Habits(Predicate<SchemaNode> removesUnseen, Predicate<SchemaNode> hashes, Duration lag, boolean marksFromAbove) {
+        public Habits(
+                Predicate<SchemaNode> removesUnseen,
+                Predicate<SchemaNode> hashes,
+                Duration lag,
+                boolean marksFromAbove) {
             this(removesUnseen, hashes, lag, marksFromAbove, _ -> false);
         }
     }

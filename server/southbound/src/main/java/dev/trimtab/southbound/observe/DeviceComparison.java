@@ -170,7 +170,7 @@ public final class DeviceComparison {
             others.stream().filter(this::displacesOurs).forEach(edits::add);
             returned.addAll(addReturned(deleted, extra));
             returned.addAll(
-                    addOverriddenDefaults(others, state.records().imports().paths()));
+                    addOverriddenDefaults(others, state.records().imports().paths(), reads.habits()));
         }
         if (state.policy().correctsDrift()) {
             returned.addAll(missingAmong(state.records().partial().paths()));
@@ -183,8 +183,7 @@ public final class DeviceComparison {
             // No import can take a masked password.
             addAdditions(others, added -> settings.isStrict(added.path()) || !isMasked(added, hashed));
         } else {
-            addAdditions(extra.ofOthers(Path.ROOT, memory), added -> settings.isStrict(added.path())
- || given.model().root().descendant(added.path()).filter(reads.habits().getsDefault()).isPresent());
+            addAdditions(extra.ofOthers(Path.ROOT, memory), added -> settings.isStrict(added.path()));
         }
         Set<Path> leftovers = addLeftovers(late, state.records().prior());
         leftovers.addAll(withoutPasswords(hashed));
@@ -245,12 +244,17 @@ public final class DeviceComparison {
 
     /**
      * Adds the leaves in which the device overrides a default. Where an import has found no value, the configuration shows the default, so
-     * another value there is drift.
+     * another value there is drift. The same holds for a leaf whose default the server sends.
      */
-    private List<Path> addOverriddenDefaults(List<Edit.Delete> others, List<Path> imported) {
+    private List<Path> addOverriddenDefaults(List<Edit.Delete> others, List<Path> imported, Backend.Habits habits) {
         Set<Path> differing = edits.stream().map(Edit::path).collect(Collectors.toSet());
         List<Edit.Delete> found = others.stream()
-                .filter(edit -> imported.stream().anyMatch(place -> Nodes.overlap(place, edit.path()))
+                .filter(edit -> (imported.stream().anyMatch(place -> Nodes.overlap(place, edit.path()))
+                                || given.model()
+                                        .root()
+                                        .descendant(edit.path())
+                                        .filter(habits.getsDefault())
+                                        .isPresent())
                         && !differing.contains(edit.path())
                         && !settings.isStrict(edit.path())
                         && Nodes.at(given, edit.path()).isEmpty()

@@ -43,7 +43,11 @@ record PolicyEffects(Function<TargetId, List<BackendController>> controllers) {
                         if (was != null && !was.isObserved() && (next == null || next.isObserved())) {
                             return unrestored(backend).stream();
                         }
-                        return was != null && next != null && !was.isObserved() && backend.isDevice() && next.adapter() == null
+                        return was != null
+                                        && next != null
+                                        && !was.isObserved()
+                                        && backend.isDevice()
+                                        && next.adapter() == null
                                 ? of(backend, ManagementPolicy.of(was), ManagementPolicy.of(next)).stream()
                                 : Stream.empty();
                     });

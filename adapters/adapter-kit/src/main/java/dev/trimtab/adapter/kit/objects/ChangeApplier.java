@@ -1,7 +1,5 @@
 package dev.trimtab.adapter.kit.objects;
 
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.trimtab.adapter.kit.BackendException;
@@ -28,6 +26,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Applies the changes of an {@link ObjectsBackend}, and remembers for each target what was accepted and refused. Thread-safe. */
 final class ChangeApplier {
@@ -189,7 +189,10 @@ final class ChangeApplier {
                 }
             } catch (BackendException e) {
                 isComplete = false;
-                log.atWarn().addKeyValue("target", target).addKeyValue("reason", e.reason()).log("suspensions not sent yet");
+                log.atWarn()
+                        .addKeyValue("target", target)
+                        .addKeyValue("reason", e.reason())
+                        .log("suspensions not sent yet");
             }
         }
         return isSent && isComplete;

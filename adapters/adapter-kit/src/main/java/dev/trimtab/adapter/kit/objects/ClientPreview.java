@@ -43,7 +43,8 @@ public interface ClientPreview {
     }
 
     /** Previews a change for a client that has to know where the writes come from. */
-    default Optional<String> preview(URI endpoint, List<WantedObject> puts, List<ObjectKey> deletes, ChangeInfo change, ChangeSource source)
+    default Optional<String> preview(
+            URI endpoint, List<WantedObject> puts, List<ObjectKey> deletes, ChangeInfo change, ChangeSource source)
             throws BackendException {
         return preview(endpoint, puts, deletes, change);
     }

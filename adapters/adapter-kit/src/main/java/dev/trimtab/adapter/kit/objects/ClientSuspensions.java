@@ -35,7 +35,8 @@ public interface ClientSuspensions {
      * @param wanted the objects that the change asks of the system
      * @return whether it has written anything
      */
-    default boolean suspendBeforeTakeOver(URI system, List<WantedObject> wanted, ChangeSource source) throws BackendException {
+    default boolean suspendBeforeTakeOver(URI system, List<WantedObject> wanted, ChangeSource source)
+            throws BackendException {
         return false;
     }
 

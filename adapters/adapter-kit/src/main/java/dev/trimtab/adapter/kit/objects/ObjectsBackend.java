@@ -241,7 +241,11 @@ public final class ObjectsBackend implements Backend {
     @Override
     public List<Preview> preview(TargetId target, Configuration configuration, ChangeInfo change) {
         var previews = new Previews(
-                client.forTarget(target), new ChangeSource(target, ConfigNode.root(configuration.json())), ledgers.of(target), recognizer, drift.withPolicy(target, change));
+                client.forTarget(target),
+                new ChangeSource(target, ConfigNode.root(configuration.json())),
+                ledgers.of(target),
+                recognizer,
+                drift.withPolicy(target, change));
         if (!translation.markedSecrets().isEmpty()) {
             List<Preview> outdated = previews.of(translators.of(target).preview(changes.accepted(target)));
             if (!outdated.isEmpty()) {

@@ -131,7 +131,8 @@ final class Recognizer implements AllowedHosts, AutoCloseable {
 
     /** Returns a target with its newest configuration. */
     ChangeSource source(TargetId target) {
-        return new ChangeSource(target, ConfigNode.root(configurations.getOrDefault(target, MissingNode.getInstance())));
+        return new ChangeSource(
+                target, ConfigNode.root(configurations.getOrDefault(target, MissingNode.getInstance())));
     }
 
     @Override

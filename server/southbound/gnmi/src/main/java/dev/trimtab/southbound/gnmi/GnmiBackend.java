@@ -75,7 +75,11 @@ final class GnmiBackend implements Backend {
     @Override
     public Habits habits() {
         return new Habits(
-                _ -> true, _ -> false, Duration.ofSeconds(2), values.paths().has(DeviceProfile.Habit.DEACTIVATES), leaf -> LeafOperations.needsDefault(values.paths(), leaf));
+                _ -> true,
+                _ -> false,
+                Duration.ofSeconds(2),
+                values.paths().has(DeviceProfile.Habit.DEACTIVATES),
+                leaf -> LeafOperations.needsDefault(values.paths(), leaf));
     }
 
     @Override

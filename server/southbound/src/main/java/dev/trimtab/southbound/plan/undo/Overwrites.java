@@ -88,7 +88,9 @@ public record Overwrites(ChangedNodes changed, TargetSnapshot intended, Delivery
                     nodes.put(at.path(), new Node(at.path(), Kind.UNKNOWN, candidate(at, present), at.path()));
                 } else if (isUnknown && isEditedPassword(at, present)) {
                     nodes.put(at.path(), new Node(at.path(), Kind.UNKNOWN));
-                } else if (wasConfigured ? (keepsGaps || isShown) && !isUnknown && isDrift(at, shown) : isShown && !isSentDefault(at, shown)) {
+                } else if (wasConfigured
+                        ? (keepsGaps || isShown) && !isUnknown && isDrift(at, shown)
+                        : isShown && !isSentDefault(at, shown)) {
                     ChangedNodes.describe(shown, at, at.path(), nodes);
                 }
             }
@@ -216,7 +218,9 @@ public record Overwrites(ChangedNodes changed, TargetSnapshot intended, Delivery
     /** Whether the device shows a default that this server sends for a leaf that is not set. */
     private boolean isSentDefault(Instance at, TargetSnapshot shown) {
         return reads.habits().getsDefault().test(at.schema())
-                && shown.read(at.id()).filter(node -> Nodes.isDefault(at.schema(), node)).isPresent();
+                && shown.read(at.id())
+                        .filter(node -> Nodes.isDefault(at.schema(), node))
+                        .isPresent();
     }
 
     /** Whether a node differs from the configuration. Without read-back, it is not known which nodes the device hides. */
