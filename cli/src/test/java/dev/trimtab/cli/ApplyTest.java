@@ -115,6 +115,19 @@ class ApplyTest {
     }
 
     @Test
+    void refusalUnderYesNamesAllHarmAndAllKinds() throws IOException {
+        server.answer(PLAN, 200, """
+                {"changed": true, "targets": [], "previews": [{"target": "acme", "backend": "default", "system": "",
+                  "outcome": "change", "text": "! /a is 7 at the device", "conflicts": [{"path": "/a"}]}], "effects": [
+                  {"target": "acme", "backend": "default", "system": "", "kind": "delete", "path": "/", "text": "deletes the account noc"},
+                  {"target": "beta", "backend": "default", "system": "", "kind": "unknown", "path": "/", "text": "cannot tell"}]}""");
+
+        assertThat(apply(place, "one.yaml", "--yes").err())
+                .contains("/a is 7 at the device", "deletes the account noc")
+                .endsWith("--allow-effects overwrite,delete\n");
+    }
+
+    @Test
     void firstChangeAfterARestoreExpectsTheRevisionBeforeTheJump() throws IOException {
         server.answer(PLAN, 200, """
                 {"changed": true, "targets": [{"target": "acme", "revision": 3153600000000, "previous-revision": 4, "edits": []}]}""");

@@ -429,6 +429,17 @@ class CommandsTest {
     }
 
     @Test
+    void planOfACorrectionThatDeliversAWaitingChangeDoesNotSayNoDifference() {
+        server.answer("POST /api/v1/targets/acme/drift/correct?dry-run=true", 202, """
+            {"target": "acme", "drift": {"known": true, "checked": "2026-12-17T10:00:00Z", "edits": []}, "effects": [
+              {"target": "acme", "backend": "default", "system": "", "kind": "delete", "path": "/", "text": "deletes the db"}]}""");
+
+        assertThat(place.run("drift", "acme", "--correct", "--dry-run").out())
+                .contains("delivers the changes that wait", "deletes the db")
+                .doesNotContain("no difference");
+    }
+
+    @Test
     void planOfACorrectionNamesItsEffectsAndItsRefusal() {
         server.answer("POST /api/v1/targets/acme/drift/correct?backend=lab&dry-run=true", 202, """
             {"target": "acme", "refusal": "it deletes most", "deletes-most": true,

@@ -1,6 +1,7 @@
 package dev.trimtab.cli.common;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import picocli.CommandLine.Help.Ansi;
 import dev.trimtab.cli.client.Call;
 import dev.trimtab.cli.text.ChangeText;
 import dev.trimtab.cli.text.Plain;
@@ -85,13 +86,25 @@ public final class ConsentOption extends Arguments {
                         "the backend of {} would refuse the change: {}. To commit it all the same, leave out --yes",
                         one.target(),
                         one.text().strip()))
-                .or(() -> Optional.of(
-                                "the change overwrites values that somebody else has set at a device. To accept that, add: --"
-                                        + NAME + " " + OVERWRITE)
+                .or(() -> Optional.of(preview)
                         .filter(_ -> overwrites
                                 && !allowsAll(List.of(OVERWRITE))
                                 && preview.effectsOrEmpty().stream()
-                                        .noneMatch(effect -> effect.kind().equals(OVERWRITE))));
+                                        .noneMatch(effect -> effect.kind().equals(OVERWRITE)))
+                        .map(this::withoutConsent));
+    }
+
+    /** Names all harm of a change that overwrites, and the consent with which it passes. */
+    private String withoutConsent(ApiChangeDto preview) {
+        Set<String> kinds = new LinkedHashSet<>(given.get());
+        kinds.add(OVERWRITE);
+        preview.effectsOrEmpty().stream()
+                .map(ApiEffectDto::kind)
+                .filter(KINDS::contains)
+                .forEach(kinds::add);
+        return "the change overwrites values that somebody else has set at a device\n"
+                + String.join("\n", new ChangePrinter(Ansi.OFF).harm(preview))
+                + "\nTo accept these effects, add: --" + NAME + " " + String.join(",", kinds);
     }
 
     /** Whether the option allows each of these effects already, so that nobody has to be asked. */

@@ -216,7 +216,7 @@ public final class DriftCommand {
         long deleted =
                 found.edits().stream().filter(edit -> edit.after() == null).count();
         return new Lines()
-                .addAll(differences(found, plan.target()))
+                .addAll(differences(found, plan.target(), plan.effectsOrEmpty().isEmpty()))
                 .addIf(
                         !found.edits().isEmpty(),
                         "nodes that the correction overwrites: {}; that it deletes: {}",
@@ -255,6 +255,7 @@ public final class DriftCommand {
                         hold.backend().equals("default") ? "" : " at " + hold.backend(),
                         hold.since()));
         lines.addEach("it withholds access: {}", plan.withheldOrEmpty());
+        lines.addIf(!plan.effectsOrEmpty().isEmpty(), "it delivers the changes that wait for {}", plan.target());
         ChangeText.effects(plan.effectsOrEmpty()).forEach(line -> lines.add("{}", line.text()));
         return lines.toList();
     }
@@ -266,6 +267,11 @@ public final class DriftCommand {
     }
 
     public static List<String> differences(DriftDto drift, String target) {
+        return differences(drift, target, true);
+    }
+
+    /** @param isAll false if changes wait whose effects a comparison may not show */
+    private static List<String> differences(DriftDto drift, String target, boolean isAll) {
         var lines = new Lines().addEach("a correction would give access again: {}", drift.revokedOrEmpty());
         drift.backendsOrEmpty().stream()
                 .filter(one -> !one.known())
@@ -285,7 +291,8 @@ public final class DriftCommand {
                 .filter(one -> one.known() && one.reason() != null)
                 .forEach(one -> lines.add("{}", one.reason()));
         if (drift.edits().isEmpty()) {
-            return lines.add(
+            return lines.addIf(
+                            isAll,
                             "compared at {}: no difference{}",
                             drift.checked(),
                             drift.unknownOrEmpty().isEmpty() ? "" : " in the rest")

@@ -169,7 +169,7 @@ public final class TargetCommands {
                             && target.migrated().notes().stream()
                                     .anyMatch(note -> note.kind().equals("lost")))
                     .map(target -> Plain.line(
-                            "{} has lost values. 'trimtab history show {}' lists them, and 'trimtab undo {}' brings them back",
+                            "{} has lost values. 'trimtab history show {}' lists them, and 'trimtab undo {}' puts them back into the configuration. An undo does not bring back the data that a backend deletes with them",
                             target.target(),
                             transaction,
                             transaction))

@@ -76,10 +76,10 @@ final class ConsentCheck implements Examination {
                 return Optional.empty();
             }
             // Asking again after each concurrent commit could go on for ever, so delivery asks instead.
-            boolean isOpen = needsBackends
-                    ? !isExamined || (known != null && known.isUnknownAt(target))
-                    : effects.hasUnknownBackend(target)
-                            || (isDelivered && part.migrated().isPresent());
+            boolean isOpen = (isDelivered && part.migrated().isPresent())
+                    || (needsBackends
+                            ? !isExamined || (known != null && known.isUnknownAt(target))
+                            : effects.hasUnknownBackend(target));
             if (!target.equals(TargetId.SYSTEM)
                     && (isOpen || needsBackends || !command.terms().consent().isNone())) {
                 lineages.put(

@@ -92,9 +92,9 @@ final class DestructiveEffects {
         EffectSource backends = source;
         TargetId target = part.tree().target();
         return backends != null
-                && part.migrated().isEmpty()
                 && (backends.mayHaveEffects(target)
-                        || (deletesAtBackend(target, part.edits())
+                        || (part.migrated().isEmpty()
+                                && deletesAtBackend(target, part.edits())
                                 && backends.mayHaveEffects(part.before(), part.after(), change(command, part))));
     }
 
@@ -208,8 +208,10 @@ final class DestructiveEffects {
                 effects.addAll(backends.ofPromisedUndo(part.before(), change(command, part)));
             }
             if (backends != null && asksBackends(command, part)) {
-                effects.addAll(backends.ofChange(
-                        part.before(), part.after(), change(command, part).lineage()));
+                Lineage lineage = change(command, part).lineage();
+                effects.addAll(part.migrated()
+                        .map(migration -> backends.ofMigration(target, migration, lineage))
+                        .orElseGet(() -> backends.ofChange(part.before(), part.after(), lineage)));
             }
         });
         if (system != null) {
@@ -246,6 +248,8 @@ final class DestructiveEffects {
                     effects.addAll(
                             backends.ofChange(before, after.get(), change == null ? Lineage.NONE : change.lineage()));
                 }
+            } else if (backends != null && change != null) {
+                change.migrated().ifPresent(one -> effects.addAll(backends.ofMigration(target, one, change.lineage())));
             }
         });
         return effects;

@@ -1,5 +1,6 @@
 package dev.trimtab.core.transaction;
 
+import dev.trimtab.core.command.Migrated;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.Notices;
@@ -33,6 +34,11 @@ public interface EffectSource {
 
     /** The destructive effects of a change, whether or not the adapters have it already. */
     List<DestructiveEffect> ofChange(TargetSnapshot before, TargetSnapshot after, Lineage lineage);
+
+    /** The destructive effects of a migration that is not committed. */
+    default List<DestructiveEffect> ofMigration(TargetId target, Migrated migration, Lineage lineage) {
+        return List.of();
+    }
 
     /** The places of a change that its rollback timer could not give back. It may be asked about any target. */
     default List<DestructiveEffect> ofPromisedUndo(TargetSnapshot before, TargetChange change) {

@@ -97,9 +97,12 @@ public record BackendQuestions(BackendController of) {
      * @param withheld the access that is taken out of the configuration first
      */
     public CorrectionPlan correctionPlan(TargetSnapshot present, List<Revocation> withheld) {
+        // A correction delivers what an adapter has refused or was denied, and its systems lack that.
+        boolean isRefused = of.status().hasRefused()
+                && of.current().flatMap(running -> running.backend().systems()).isPresent();
         Observed found = observe(
                 Nodes.written(present, withheld.stream().map(Revocation::edit).toList()),
-                of.hold().isOn() || !withheld.isEmpty());
+                of.hold().isOn() || !withheld.isEmpty() || isRefused);
         Cause held = of.hold().reason().map(Hold.Reason::cause).orElse(null);
         return CorrectionPlan.of(of.id().name(), found, of.shared().clock().instant(), held);
     }

@@ -1,5 +1,9 @@
 package dev.trimtab.southbound.preview;
 
+import java.util.Set;
+import java.util.stream.Collectors;
+import dev.trimtab.model.MigrationNote;
+import dev.trimtab.core.command.Migrated;
 import dev.trimtab.southbound.driver.Drivers;
 import com.google.common.collect.Streams;
 import dev.trimtab.core.command.DestructiveEffect;
@@ -137,6 +141,52 @@ public final class BackendEffects implements EffectSource {
                         KnownDrift.of(backend).stream()
                                 .flatMap(drift -> drift.overwrittenBy(before, after, lineage).stream())))
                 .toList();
+    }
+
+    /** An adapter knows one model at a time. So it is asked only what the loss of whole entries destroys in the present model. */
+    @Override
+    public List<DestructiveEffect> ofMigration(TargetId target, Migrated migration, Lineage lineage) {
+        TargetSnapshot present = targets.require(target).snapshot();
+        return controllers.apply(target).stream()
+                .filter(one -> one.adapter().mayHaveEffects() && !one.connection().isObserved())
+                .flatMap(one -> Stream.concat(
+                        ask(one, present, withoutLostEntries(present, migration), lineage.isUndo(), false).stream()
+                                .filter(effect -> effect.kind() != DestructiveEffect.Kind.UNKNOWN),
+                        Stream.of(new DestructiveEffect(
+                                target,
+                                one.id().name(),
+                                "",
+                                DestructiveEffect.Kind.UNKNOWN,
+                                Path.ROOT,
+                                "not all effects at the adapter are known before the migration; Trimtab examines them before the delivery"))))
+                .toList();
+    }
+
+    /** Removes the entries of which a migration loses every value, unless it brings new values that may take their place. */
+    private static TargetSnapshot withoutLostEntries(TargetSnapshot present, Migrated migration) {
+        if (!migration.from().equals(present.model().id())
+                || migration.isWhole()
+                || !migration.edits().isEmpty()
+                || migration.notes().stream().anyMatch(note -> note.kind() == MigrationNote.Kind.INVENTED)) {
+            return present;
+        }
+        Map<Path, Long> lost = migration.notes().stream()
+                .filter(note -> note.kind() == MigrationNote.Kind.LOST)
+                .flatMap(note -> Stream.ofNullable(note.from()))
+                .distinct()
+                .flatMap(value -> Stream.iterate(value, path -> !path.isRoot(), Path::parent))
+                .collect(Collectors.groupingBy(path -> path, Collectors.counting()));
+        Set<Path> entries = lost.keySet().stream()
+                .filter(path -> Nodes.at(present, path).stream()
+                        .anyMatch(one -> Nodes.isEntity(one.instance())
+                                && lost.getOrDefault(path, 0L) >= Nodes.leaves(one.node())))
+                .collect(Collectors.toSet());
+        return Nodes.written(
+                present,
+                entries.stream()
+                        .filter(entry -> !Nodes.isWithin(entry.parent(), entries))
+                        .<Edit>map(entry -> new Edit.Delete(entry, "{}"))
+                        .toList());
     }
 
     @Override

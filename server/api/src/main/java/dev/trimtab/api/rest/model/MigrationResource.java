@@ -5,6 +5,8 @@ import static dev.trimtab.contract.Dtos.each;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.core.command.DestructiveEffect;
+import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.api.rest.call.Body;
 import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.Json;
@@ -64,15 +66,16 @@ public record MigrationResource(
     private JsonNode preview(Call<?> call, Wanted wanted, Options options) {
         ArrayNode list = Json.array();
         Map<TargetId, TargetChange> made = new HashMap<>();
+        List<DestructiveEffect> effects = new ArrayList<>();
         for (TargetId target : wanted.targets()) {
             ObjectNode entry = list.addObject().put("target", target.value());
             try {
                 addMoves(entry, call.principal(), target, wanted.version());
                 var operations = List.of(TargetOperations.migrate(target, wanted.version()));
-                TargetChange change = changes.make(new Change(call.principal(), operations, options.asDryRun()))
-                        .result()
-                        .targets()
-                        .get(target);
+                CommitResult result = changes.make(new Change(call.principal(), operations, options.asDryRun()))
+                        .result();
+                effects.addAll(result.effects());
+                TargetChange change = result.targets().get(target);
                 if (change != null) {
                     made.put(target, change);
                     entry.setAll(TransactionJson.change(target, change)
@@ -85,6 +88,7 @@ public record MigrationResource(
         }
         return new ApiChangeDto(list.findValue("migrated") != null, List.of())
                 .withPreviews(codec.previews().of(call.principal(), made, false))
+                .withEffects(TransactionJson.effects(effects))
                 .toJson()
                 .set("targets", list);
     }
