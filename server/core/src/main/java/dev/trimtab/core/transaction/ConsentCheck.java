@@ -62,11 +62,15 @@ final class ConsentCheck implements Examination {
             TargetId target = entry.getKey();
             Candidate.Part part = entry.getValue();
             boolean isDelivered = !target.equals(TargetId.SYSTEM) && effects.hasBackends(target);
-            if (!source.mustPass(Check.EFFECTS) || effects.onlySuspends(command, part)) {
+            boolean isSuspension = effects.onlySuspends(command, part);
+            if (!source.mustPass(Check.EFFECTS) || isSuspension) {
                 Lineage own = command.lineageAt(target);
                 if (isDelivered && own.importedFrom() == null) {
-                    lineages.put(
-                            target, own.with(command.terms().consent(), false).with(Lineage.Mark.EXEMPT, true));
+                    // A colleague's edit of the card does not keep its suspension from a device.
+                    Consent consent = command.terms()
+                            .consent()
+                            .and(isSuspension ? Consent.of(DestructiveEffect.Kind.OVERWRITE) : Consent.NONE);
+                    lineages.put(target, own.with(consent, false).with(Lineage.Mark.EXEMPT, true));
                 }
                 continue;
             }

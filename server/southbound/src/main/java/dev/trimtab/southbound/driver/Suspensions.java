@@ -1,6 +1,7 @@
 package dev.trimtab.southbound.driver;
 
-import dev.trimtab.core.log.TargetResult;
+import dev.trimtab.southbound.apply.Basis;
+import dev.trimtab.southbound.apply.Evidence;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.tree.Edit;
@@ -98,10 +99,10 @@ public record Suspensions(BackendContext context, Backend backend) {
 
     private void record(LoggedChange change) {
         var recorder = new ResultRecorder(context);
+        Evidence evidence = Evidence.from(new Basis.Acknowledged(change.revision()));
         try {
-            recorder.add(
-                    Stream.of(recorder.result(change.transaction(), change.revision(), TargetResult.Status.APPLIED, "")
-                            .isolated()));
+            recorder.add(Stream.of(recorder.result(change.transaction(), change.revision(), evidence.status(), "")
+                    .isolated()));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
