@@ -1,8 +1,6 @@
 package dev.trimtab.cli.common;
 
-import java.util.Iterator;
 import com.fasterxml.jackson.databind.JsonNode;
-import picocli.CommandLine.Help.Ansi;
 import dev.trimtab.cli.client.Call;
 import dev.trimtab.cli.text.ChangeText;
 import dev.trimtab.cli.text.Plain;
@@ -14,11 +12,13 @@ import dev.trimtab.client.RefusedException;
 import dev.trimtab.contract.common.ApiChangeDto;
 import dev.trimtab.contract.common.ApiEffectDto;
 import java.io.IOException;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import picocli.CommandLine.Help.Ansi;
 
 /** {@code --allow-effects}, together with the effects that a person has agreed to during one command. */
 public final class ConsentOption extends Arguments {

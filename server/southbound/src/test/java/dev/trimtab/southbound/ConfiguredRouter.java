@@ -4,15 +4,15 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.trimtab.core.command.RollbackCommand;
-import dev.trimtab.core.command.Consent;
-import dev.trimtab.core.command.Terms;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.Consent;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.command.RollbackCommand;
 import dev.trimtab.core.command.TargetChange;
+import dev.trimtab.core.command.Terms;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.port.audit.AuditEvent;
 import dev.trimtab.core.read.ReadService;
@@ -268,7 +268,9 @@ final class ConfiguredRouter implements AutoCloseable {
 
     CommitResult commitUndoOfMost(CommitResult change) {
         var terms = Terms.NONE.allowing(Consent.of(DestructiveEffect.Kind.DELETE));
-        return server.service().rollbacks().rollBack(new RollbackCommand(TestServer.ADMIN, change.index(), terms), () -> false);
+        return server.service()
+                .rollbacks()
+                .rollBack(new RollbackCommand(TestServer.ADMIN, change.index(), terms), () -> false);
     }
 
     BackendService service() {

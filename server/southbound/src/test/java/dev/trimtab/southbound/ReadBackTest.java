@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.log.TargetResult.Status;

@@ -317,8 +317,7 @@ class DeviceArchiveTest {
             assertThat(box.configuration("spare").orElseThrow())
                     .contains("22", "guest")
                     .doesNotContain("ann", "cy");
-            assertThat(outcome.text())
-                    .contains("the account would lack its password", "user[name=ann]");
+            assertThat(outcome.text()).contains("the account would lack its password", "user[name=ann]");
         }
     }
 

@@ -2,8 +2,6 @@ package dev.trimtab.api.sequence;
 
 import static org.awaitility.Awaitility.await;
 
-import dev.trimtab.core.command.DestructiveEffect;
-import dev.trimtab.core.command.Consent;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Maps;
 import dev.trimtab.access.identity.Account;
@@ -14,6 +12,8 @@ import dev.trimtab.claims.NodeKey;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Confirmation;
+import dev.trimtab.core.command.Consent;
+import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.feed.SystemSection;

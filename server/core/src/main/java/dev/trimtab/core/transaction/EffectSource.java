@@ -1,8 +1,8 @@
 package dev.trimtab.core.transaction;
 
-import dev.trimtab.core.command.Migrated;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Lineage;
+import dev.trimtab.core.command.Migrated;
 import dev.trimtab.core.command.Notices;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.target.TargetSnapshot;

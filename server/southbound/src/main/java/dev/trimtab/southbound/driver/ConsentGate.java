@@ -1,6 +1,5 @@
 package dev.trimtab.southbound.driver;
 
-import java.util.Map;
 import dev.trimtab.core.command.Consent;
 import dev.trimtab.core.command.ConsentRequiredException;
 import dev.trimtab.core.command.DestructiveEffect;
@@ -23,6 +22,7 @@ import dev.trimtab.southbound.records.LoggedChange;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 

@@ -291,10 +291,10 @@ public record DeviceCalls(DeliveryState state, ChangeSender sender, long term) {
         DeliveryPlan plan = planner().plan(goal, changes, state.claimsOn(goal.to()), command.writesOldValues());
         boolean isAtDevice = timer != null && timer.isRunning();
         if (!isAtDevice) {
-        List<DestructiveEffect> lacking = new DeviceGate(state, sender.backend()).lacking(plan, changes);
-        if (!lacking.isEmpty()) {
-            throw ConsentGate.refusal(lacking, "");
-        }
+            List<DestructiveEffect> lacking = new DeviceGate(state, sender.backend()).lacking(plan, changes);
+            if (!lacking.isEmpty()) {
+                throw ConsentGate.refusal(lacking, "");
+            }
             new HeldBack(state, goal, plan).require();
         }
         if (timer != null

@@ -1,25 +1,22 @@
 package dev.trimtab.southbound.driver;
 
-import org.jspecify.annotations.Nullable;
-import dev.trimtab.southbound.plan.DevicePlanner;
-import java.util.stream.Collectors;
-import dev.trimtab.engine.tree.TreeEdits;
-import dev.trimtab.southbound.diff.Difference;
-import java.util.stream.Stream;
-import dev.trimtab.southbound.plan.DeliveryPlan;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.diff.Difference;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.observe.DeviceLosses;
 import dev.trimtab.southbound.observe.DeviceReads;
+import dev.trimtab.southbound.plan.DeliveryPlan;
+import dev.trimtab.southbound.plan.DevicePlanner;
 import dev.trimtab.southbound.records.DeliveryState;
 import dev.trimtab.southbound.records.LoggedChange;
 import java.util.ArrayList;
@@ -27,6 +24,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /**
@@ -35,8 +35,7 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
  */
 record DeviceGate(DeliveryState state, Backend backend) {
     /** Returns the effects of the plan for the whole waiting difference that nobody has allowed. Blocks. */
-    List<DestructiveEffect> lacking(DeliveryPlan plan, List<LoggedChange> changes)
-            throws BackendUnavailableException {
+    List<DestructiveEffect> lacking(DeliveryPlan plan, List<LoggedChange> changes) throws BackendUnavailableException {
         TargetSnapshot confirmed = state.sent().confirmed().orElse(null);
         if (confirmed == null
                 || (changes.size() == 1 && isExamined(changes.getFirst()))
@@ -67,7 +66,10 @@ record DeviceGate(DeliveryState state, Backend backend) {
 
     /** Returns what the changes delete, but for those that are left out. Each migration begins a part with paths of its own. */
     private static DeviceLosses losses(
-            TargetSnapshot confirmed, DeliveryPlan plan, List<LoggedChange> changes, Predicate<LoggedChange> isLeftOut) {
+            TargetSnapshot confirmed,
+            DeliveryPlan plan,
+            List<LoggedChange> changes,
+            Predicate<LoggedChange> isLeftOut) {
         TargetSnapshot next = plan.to();
         Set<Path> leftOut = new HashSet<>();
         List<Path> places = new ArrayList<>();
@@ -115,7 +117,9 @@ record DeviceGate(DeliveryState state, Backend backend) {
         DeviceLosses losses = DeviceLosses.of(before, after, places);
         if (losses.mayNeedConsent() && after.revision().compareTo(before.revision()) > 0) {
             var change = new TargetChange(
-                    before.model().id(), after.revision(), TreeEdits.edits(before.model(), before.root(), after.root()));
+                    before.model().id(),
+                    after.revision(),
+                    TreeEdits.edits(before.model(), before.root(), after.root()));
             try {
                 requireSession();
                 DeliveryPlan plan = new DevicePreview(planner, change.with(lineage), before).plan();

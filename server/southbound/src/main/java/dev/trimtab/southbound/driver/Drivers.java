@@ -174,7 +174,8 @@ public final class Drivers implements AutoCloseable {
     }
 
     /** Returns the effects of what a change deletes at a device. Blocks. */
-    public List<DestructiveEffect> effects(TargetSnapshot before, TargetSnapshot after, Lineage lineage) throws BackendUnavailableException {
+    public List<DestructiveEffect> effects(TargetSnapshot before, TargetSnapshot after, Lineage lineage)
+            throws BackendUnavailableException {
         return new DeviceGate(context.state(), backend).of(device.planner(), before, after, lineage);
     }
 

@@ -1,11 +1,11 @@
 package dev.trimtab.southbound.driver;
 
-import dev.trimtab.southbound.apply.Basis;
-import dev.trimtab.southbound.apply.Evidence;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
+import dev.trimtab.southbound.apply.Basis;
+import dev.trimtab.southbound.apply.Evidence;
 import dev.trimtab.southbound.apply.ResultRecorder;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendUnavailableException;

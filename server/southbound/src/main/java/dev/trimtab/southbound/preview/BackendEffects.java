@@ -1,13 +1,9 @@
 package dev.trimtab.southbound.preview;
 
-import java.util.Set;
-import java.util.stream.Collectors;
-import dev.trimtab.model.MigrationNote;
-import dev.trimtab.core.command.Migrated;
-import dev.trimtab.southbound.driver.Drivers;
 import com.google.common.collect.Streams;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Lineage;
+import dev.trimtab.core.command.Migrated;
 import dev.trimtab.core.command.Notices;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.feed.Targets;
@@ -16,6 +12,7 @@ import dev.trimtab.core.transaction.EffectSource;
 import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.VisibleEdits;
+import dev.trimtab.model.MigrationNote;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.backend.Backend;
@@ -25,6 +22,7 @@ import dev.trimtab.southbound.backend.Remark;
 import dev.trimtab.southbound.control.BackendController;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.driver.BackendPreview;
+import dev.trimtab.southbound.driver.Drivers;
 import dev.trimtab.southbound.driver.EffectQuery;
 import dev.trimtab.southbound.observe.DeviceLosses;
 import dev.trimtab.southbound.observe.Observed;
@@ -37,7 +35,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -91,7 +91,9 @@ public final class BackendEffects implements EffectSource {
             BackendController backend, TargetSnapshot before, TargetSnapshot after, Lineage lineage) {
         Drivers drivers = backend.drivers().orElse(null);
         try {
-            return drivers != null && writesToDevice(backend, lineage) ? drivers.effects(before, after, lineage) : List.of();
+            return drivers != null && writesToDevice(backend, lineage)
+                    ? drivers.effects(before, after, lineage)
+                    : List.of();
         } catch (BackendUnavailableException e) {
             return List.of(new DestructiveEffect(
                     before.target(),
@@ -118,7 +120,10 @@ public final class BackendEffects implements EffectSource {
             return false;
         }
         List<BackendController> all = controllers.apply(target);
-        return all.isEmpty() || all.stream().anyMatch(one -> one.status().contact() == null || one.drivers().isEmpty());
+        return all.isEmpty()
+                || all.stream()
+                        .anyMatch(one ->
+                                one.status().contact() == null || one.drivers().isEmpty());
     }
 
     @Override
@@ -148,17 +153,21 @@ public final class BackendEffects implements EffectSource {
     public List<DestructiveEffect> ofMigration(TargetId target, Migrated migration, Lineage lineage) {
         TargetSnapshot present = targets.require(target).snapshot();
         return controllers.apply(target).stream()
-                .filter(one -> one.adapter().mayHaveEffects() && !one.connection().isObserved())
-                .flatMap(one -> Stream.concat(
-                        ask(one, present, withoutLostEntries(present, migration), lineage.isUndo(), false).stream()
-                                .filter(effect -> effect.kind() != DestructiveEffect.Kind.UNKNOWN),
-                        Stream.of(new DestructiveEffect(
-                                target,
-                                one.id().name(),
-                                "",
-                                DestructiveEffect.Kind.UNKNOWN,
-                                Path.ROOT,
-                                "not all effects at the adapter are known before the migration; Trimtab examines them before the delivery"))))
+                .filter(one ->
+                        one.adapter().mayHaveEffects() && !one.connection().isObserved())
+                .flatMap(
+                        one -> Stream.concat(
+                                ask(one, present, withoutLostEntries(present, migration), lineage.isUndo(), false)
+                                        .stream()
+                                        .filter(effect -> effect.kind() != DestructiveEffect.Kind.UNKNOWN),
+                                Stream.of(
+                                        new DestructiveEffect(
+                                                target,
+                                                one.id().name(),
+                                                "",
+                                                DestructiveEffect.Kind.UNKNOWN,
+                                                Path.ROOT,
+                                                "not all effects at the adapter are known before the migration; Trimtab examines them before the delivery"))))
                 .toList();
     }
 
@@ -393,7 +402,10 @@ public final class BackendEffects implements EffectSource {
             return effects.stream()
                     .map(one -> one.at(controller.id())
                             .saying(one.text()
-                                    + (isUnconfirmed && (isKeptBack || one.kind().isDeferrable()) ? when : "")))
+                                    + (isUnconfirmed
+                                                    && (isKeptBack || one.kind().isDeferrable())
+                                            ? when
+                                            : "")))
                     .toList();
         } catch (BackendRefusedException | BackendUnavailableException e) {
             String text = "cannot tell what the change destroys: " + e.getMessage();

@@ -60,7 +60,8 @@ final class PriorImport {
             judge(absentLists(present), _ -> true);
             return result(List.of());
         }
-        if (standing().anyMatch(one -> one instanceof Operation.Delete && one.path().isRoot() && edits.imports(one))) {
+        if (standing()
+                .anyMatch(one -> one instanceof Operation.Delete && one.path().isRoot() && edits.imports(one))) {
             throw refusal("a delete of / imports nothing, so the device of target " + present.target()
                     + " would keep what Trimtab does not manage. Name the nodes to delete, or first run 'trimtab import "
                     + present.target() + "' and then delete / without an import");

@@ -59,7 +59,9 @@ record ObjectEffects(ObjectChanges plans, Optional<EffectAnalyzer> words, Lookou
             }
         }
         Lookout.Seen seen = lookout.look(target, transition.after(), !lost.isEmpty(), added.values());
-        lost.keySet().removeIf(key -> seen.rerouted().contains(key) || plans.ledgers().isForeign(target, key));
+        lost.keySet()
+                .removeIf(
+                        key -> seen.rerouted().contains(key) || plans.ledgers().isForeign(target, key));
         return Stream.concat(losses(worded, lost.values()), seen.takeOvers().stream())
                 .toList();
     }

@@ -105,6 +105,7 @@ record OwnedDevice(TargetView view, DataNode configuration, String site, String 
     }
 
     private DataNode site(Content content) {
-        return (content == Content.CONFIG ? configuration : DataNode.root(view, content)).entry("site", "site-id", site);
+        return (content == Content.CONFIG ? configuration : DataNode.root(view, content))
+                .entry("site", "site-id", site);
     }
 }

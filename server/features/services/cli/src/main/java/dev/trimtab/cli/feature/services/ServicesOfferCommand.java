@@ -1,10 +1,10 @@
 package dev.trimtab.cli.feature.services;
 
-import dev.trimtab.cli.common.ConsentOption;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.cli.common.ChangeOptions;
 import dev.trimtab.cli.common.ChangeOutput;
+import dev.trimtab.cli.common.ConsentOption;
 import dev.trimtab.cli.common.ServerOptions;
 import dev.trimtab.cli.common.Terminal;
 import dev.trimtab.client.ApiClient;
