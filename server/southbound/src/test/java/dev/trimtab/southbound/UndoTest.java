@@ -224,11 +224,11 @@ class UndoTest {
                     }
                 } else if (!made.isEmpty() && (step >= 5 || random.nextInt(5) == 0)) {
                     log.add("undo");
-                    last = router.undo(made.pop());
+                    last = router.undoMost(made.pop());
                 } else {
                     boolean imports = !isAway && random.nextInt(4) == 0;
                     CommitResult change =
-                            imports ? router.importAll() : router.delivered(router.server.commit(any(random)));
+                            imports ? router.importAll() : router.delivered(router.server.commitAllowing(DestructiveEffect.Kind.DELETE, any(random)));
                     if (change.index() > 0) {
                         log.add(
                                 imports
