@@ -343,6 +343,10 @@ class TenantIsolationTest {
     @ValueSource(ints = {1, 16, 17, 30})
     void anySequenceEndsWithTheIntendedConfiguration(int seed) throws InterruptedException {
         var random = new Random(seed);
+        // Without these ports, the instances would be most of the device, and their deletion would need consent.
+        lab.commit(IntStream.range(0, 60)
+                .mapToObj(port -> put("core", "/port[name=spare" + port + "]", "{}"))
+                .toArray(Operation[]::new));
         addTheDevice(seed % 2 == 0);
         for (int step = 0; step < 40; step++) {
             int instance = random.nextInt(4);
@@ -358,7 +362,7 @@ class TenantIsolationTest {
         }
         CommitResult last = lab.commit(delete("acme", "/net"), net("last", "{'vlan':1}"));
 
-        assertThat(result(last).status()).isEqualTo(Status.APPLIED);
+        assertThat(result(last).status()).as(result(last).message()).isEqualTo(Status.APPLIED);
         assertThat(device().at("/vlan")).isEqualTo("[{\"id\":1,\"kind\":\"service\"}]");
         assertAsIntended();
     }
