@@ -2,6 +2,7 @@ package dev.trimtab.southbound.check;
 
 import static dev.trimtab.southbound.check.Judge.require;
 
+import java.util.Collection;
 import dev.trimtab.core.target.ConnectionSettings.Drift.Policy;
 import java.util.List;
 import java.util.Set;
@@ -69,9 +70,14 @@ record ConsentRules(Set<Integer> unasked, Set<String> own) {
                 "10 an account is deleted without consent",
                 gone);
         require(
-                gone.size() <= 3 || 2 * gone.size() <= round.had().nodes().size(),
+                count(gone) <= 3 || 2 * count(gone) <= count(round.had().nodes()),
                 "10 most of the device is deleted without consent",
                 gone);
+    }
+
+    /** A leaf-list is one value, as for a correction. */
+    private static long count(Collection<String> nodes) {
+        return nodes.stream().map(node -> node.replaceFirst("\\[\\.=.*", "")).distinct().count();
     }
 
     private static void judgeRest(Round round, String entry) {
