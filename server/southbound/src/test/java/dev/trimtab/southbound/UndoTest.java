@@ -227,8 +227,10 @@ class UndoTest {
                     last = router.undoMost(made.pop());
                 } else {
                     boolean imports = !isAway && random.nextInt(4) == 0;
-                    CommitResult change =
-                            imports ? router.importAll() : router.delivered(router.server.commitAllowing(DestructiveEffect.Kind.DELETE, any(random)));
+                    CommitResult change = imports
+                            ? router.importAll()
+                            : router.delivered(
+                                    router.server.commitAllowing(DestructiveEffect.Kind.DELETE, any(random)));
                     if (change.index() > 0) {
                         log.add(
                                 imports

@@ -2,8 +2,8 @@ package dev.trimtab.southbound.check;
 
 import static dev.trimtab.southbound.check.Judge.require;
 
-import java.util.Collection;
 import dev.trimtab.core.target.ConnectionSettings.Drift.Policy;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -77,7 +77,10 @@ record ConsentRules(Set<Integer> unasked, Set<String> own) {
 
     /** A leaf-list is one value, as for a correction. */
     private static long count(Collection<String> nodes) {
-        return nodes.stream().map(node -> node.replaceFirst("\\[\\.=.*", "")).distinct().count();
+        return nodes.stream()
+                .map(node -> node.replaceFirst("\\[\\.=.*", ""))
+                .distinct()
+                .count();
     }
 
     private static void judgeRest(Round round, String entry) {
