@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.driver;
 
+import dev.trimtab.southbound.apply.ResultRecorder;
 import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.target.TargetSnapshot;
@@ -65,6 +66,18 @@ final class AdapterResults {
         Set<Remark> before = Set.copyOf(accounting.notInEffect().orElse(List.of()));
         accounting.refresh(adapter);
         added = remarks().filter(remark -> !before.contains(remark)).toList();
+    }
+
+    /** The adapter has answered that its systems have the suspensions of a change, which has nothing else. */
+    static void suspended(BackendContext context, LoggedChange change) {
+        var recorder = new ResultRecorder(context);
+        Evidence evidence = Evidence.from(new Basis.Acknowledged(change.revision()));
+        try {
+            recorder.add(Stream.of(recorder.result(change.transaction(), change.revision(), evidence.status(), "")
+                    .isolated()));
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /** Notes that it is not known what the adapter got last. */

@@ -4,9 +4,6 @@ import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
-import dev.trimtab.southbound.apply.Basis;
-import dev.trimtab.southbound.apply.Evidence;
-import dev.trimtab.southbound.apply.ResultRecorder;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.diff.Nodes;
@@ -17,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Sends the suspensions of SIM cards ahead of the changes that have to wait, and records their results. Source: ADR 241. */
 public record Suspensions(BackendContext context, Backend backend) {
@@ -83,7 +79,7 @@ public record Suspensions(BackendContext context, Backend backend) {
                 arrived.add(change);
             } else if (change.edits().stream()
                     .allMatch(edit -> cards.contains(edit.path().parent()))) {
-                record(change);
+                AdapterResults.suspended(context, change);
                 arrived.add(change);
             }
         }
@@ -95,16 +91,5 @@ public record Suspensions(BackendContext context, Backend backend) {
                 .noted(change.transaction(), context.id())
                 .filter(result -> result.status().isConfirmation())
                 .isPresent();
-    }
-
-    private void record(LoggedChange change) {
-        var recorder = new ResultRecorder(context);
-        Evidence evidence = Evidence.from(new Basis.Acknowledged(change.revision()));
-        try {
-            recorder.add(Stream.of(recorder.result(change.transaction(), change.revision(), evidence.status(), "")
-                    .isolated()));
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
     }
 }
