@@ -1,6 +1,5 @@
 package dev.trimtab.southbound.driver;
 
-import dev.trimtab.southbound.apply.ResultRecorder;
 import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.target.TargetSnapshot;
@@ -9,6 +8,7 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.southbound.apply.Basis;
 import dev.trimtab.southbound.apply.Evidence;
+import dev.trimtab.southbound.apply.ResultRecorder;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
