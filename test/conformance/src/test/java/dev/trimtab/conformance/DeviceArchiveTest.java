@@ -589,7 +589,7 @@ class DeviceArchiveTest {
 
         assertThat(trimtab.run("delete", "-t", target, noc, "--import").err()).contains("deletes the account " + noc);
         assertThat(lastTransaction()).as("nothing is imported").isEqualTo(last);
-        run("import", target, "--path", noc, "--yes");
+        run("import", target, "--path", noc);
         assertThat(trimtab.run("delete", "-t", target, noc).err()).contains("deletes the account " + noc);
 
         run("delete", "-t", target, noc, "--allow-effects=delete", "--wait", "60");
