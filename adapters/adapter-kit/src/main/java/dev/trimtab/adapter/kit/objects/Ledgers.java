@@ -225,7 +225,7 @@ final class Ledgers {
 
     /** Whether the target has an object, or had it by the ledger of a backup. */
     boolean has(TargetId target, ObjectKey key) {
-        return (of(target).knows(key) && !of(target).isGone(key)) || unverified.containsKey(key);
+        return (of(target).knows(key) && !of(target).isGone(key)) || target.equals(writtenBeforeBackup.get(key));
     }
 
     /** What an endpoint has accepted of one kind from some targets, by name. */
