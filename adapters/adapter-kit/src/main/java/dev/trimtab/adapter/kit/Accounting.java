@@ -73,6 +73,9 @@ final class Accounting {
         if (remark.awaitsAttach()) {
             entry.put("awaits-attach", true);
         }
+        if (remark.isReadBack()) {
+            entry.put("read-back", true);
+        }
         if (!remark.enforced().isEmpty()) {
             entry.put("enforced", remark.enforced());
         }

@@ -30,6 +30,11 @@ public interface AdapterContext {
 
     Storage storage();
 
+    /** The other running instances of the same adapter. */
+    default Siblings siblings() {
+        return new Siblings();
+    }
+
     /** To be asked before each write to a system. */
     default Fence fence() {
         return Fence.NONE;

@@ -52,7 +52,7 @@ final class AdapterTarget {
         this.tree = tree;
         this.file = file;
         this.backend = backend;
-        this.writer = new ConfigurationWriter(tree.served());
+        this.writer = new ConfigurationWriter(tree.served(), backend.takesDefaults());
         this.effects = new EffectAnswers(id, tree, writer);
         this.term = term;
     }
@@ -223,7 +223,7 @@ final class AdapterTarget {
 
     /** Any configuration of the model, as the backend would get it. */
     Configuration withDefaults(String json) {
-        return new ConfigurationWriter(tree.served())
+        return new ConfigurationWriter(tree.served(), backend.takesDefaults())
                 .write(tree.empty().candidate(json).root());
     }
 

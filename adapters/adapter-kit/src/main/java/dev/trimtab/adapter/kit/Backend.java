@@ -53,6 +53,11 @@ public interface Backend extends AutoCloseable {
         return Forecast.NONE;
     }
 
+    /** Whether its configurations have the model's defaults filled in. Always the same answer. */
+    default boolean takesDefaults() {
+        return true;
+    }
+
     /** Whether the server must send transactions one by one. Otherwise it merges those that wait. */
     default boolean wantsEachTransaction() {
         return false;
@@ -163,6 +168,11 @@ public interface Backend extends AutoCloseable {
 
     /** For a backend with an {@link #inspector} or an {@link #observer}: the next {@link #apply} also rewrites what differs at the systems now. */
     default void prepareCorrection(TargetId target) throws BackendException {}
+
+    /** Prepares a correction that no person has asked for. */
+    default void prepareAutomaticCorrection(TargetId target) throws BackendException {
+        prepareCorrection(target);
+    }
 
     /** A person says that whoever answers at the address of one of the target's systems is the right system. A correction follows. */
     default void trust(TargetId target, String system) throws BackendException {

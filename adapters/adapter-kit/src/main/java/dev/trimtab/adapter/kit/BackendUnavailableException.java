@@ -1,5 +1,9 @@
 package dev.trimtab.adapter.kit;
 
+import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
 /** The system could not be reached, or failed; the same configuration may be accepted later. */
 public final class BackendUnavailableException extends BackendException {
     private static final long serialVersionUID = 1;
@@ -7,6 +11,7 @@ public final class BackendUnavailableException extends BackendException {
     private boolean isUnfinished;
     private boolean isAnother;
     private boolean isUnread;
+    private @Nullable Duration retryAfter;
 
     /** The system answered that it cannot do it now. If it keeps doing so, it counts as unreachable. */
     public BackendUnavailableException(String reason) {
@@ -23,6 +28,18 @@ public final class BackendUnavailableException extends BackendException {
         var unfinished = new BackendUnavailableException(progress);
         unfinished.isUnfinished = true;
         return unfinished;
+    }
+
+    /** The system asks to try later, as with the HTTP status 429. */
+    public static BackendUnavailableException later(String reason, Duration pause) {
+        var later = new BackendUnavailableException(reason);
+        later.retryAfter = pause;
+        return later;
+    }
+
+    /** The pause that was given to {@link #later}. */
+    public Optional<Duration> retryAfter() {
+        return Optional.ofNullable(retryAfter);
     }
 
     /** Another system answers at the system's address. Changes wait until the right one is back, so they are unfinished. */

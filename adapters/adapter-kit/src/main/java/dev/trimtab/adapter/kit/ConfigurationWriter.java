@@ -41,12 +41,12 @@ import org.opendaylight.yangtools.yang.data.spi.node.ImmutableNodes;
  * long list inside one, that is the same as before keeps its JSON. Thread-safe.
  */
 final class ConfigurationWriter {
-    private static final JsonWriter.Options WITH_DEFAULTS = new JsonWriter.Options(true, true, Content.CONFIG, 0);
 
     /** A list inside an entry is followed from this length on. */
     private static final int LONG = 64;
 
     private final ServedModel served;
+    private final boolean withDefaults;
     private final Map<SchemaNode, Written> written = new HashMap<>();
 
     /**
@@ -62,7 +62,12 @@ final class ConfigurationWriter {
             Map<PathArgument, Map<PathArgument, Written>> inner) {}
 
     ConfigurationWriter(ServedModel served) {
+        this(served, true);
+    }
+
+    ConfigurationWriter(ServedModel served, boolean withDefaults) {
         this.served = served;
+        this.withDefaults = withDefaults;
     }
 
     synchronized Configuration write(@Nullable NormalizedNode root) {
@@ -70,7 +75,9 @@ final class ConfigurationWriter {
                 root == null
                         ? JsonNodeFactory.instance.objectNode()
                         : members(
-                                served.model().root(), root, served.validator().existence(root)));
+                                served.model().root(),
+                                root,
+                                withDefaults ? served.validator().existence(root) : Existence.STORED));
     }
 
     private ObjectNode members(SchemaNode parent, NormalizedNode root, Existence existence) {
@@ -201,8 +208,9 @@ final class ConfigurationWriter {
         return entry.schema().child(list.name().getNodeType());
     }
 
-    private static JsonNode value(Match match, Existence existence) {
-        byte[] text = JsonWriter.write(match.instance(), match.node(), WITH_DEFAULTS, Visibility.ALL, existence);
+    private JsonNode value(Match match, Existence existence) {
+        var options = new JsonWriter.Options(true, withDefaults, Content.CONFIG, 0);
+        byte[] text = JsonWriter.write(match.instance(), match.node(), options, Visibility.ALL, existence);
         try {
             JsonNode value = JSON.readTree(text);
             markOrder(match.instance().schema(), value);

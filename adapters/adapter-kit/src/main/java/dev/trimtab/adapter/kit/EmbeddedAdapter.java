@@ -21,7 +21,12 @@ public final class EmbeddedAdapter implements AutoCloseable {
 
     /** Starts the adapter's backend. */
     public EmbeddedAdapter(Adapter adapter, AdapterContext context) throws IOException {
-        this.backend = adapter.start(context);
+        this(adapter.start(context), context);
+    }
+
+    /** Serves a backend that has been started with this context, and closes it in the end. */
+    public EmbeddedAdapter(Backend backend, AdapterContext context) throws IOException {
+        this.backend = backend;
         var targets = new AdapterTargets(
                 ServedModel.of(context.model()), AS_STORED, backend, new AcceptedMarks(context.storage()), UNBOUNDED);
         this.service = new AdapterService(context.model(), targets, UNBOUNDED, Clock.systemUTC());

@@ -56,7 +56,13 @@ final class InspectAnswer {
                                 .revocations(target.id(), target.withDefaults(request.getConfiguration())),
                         answer);
             case PURPOSE_CORRECTIONS -> add(offered(backend.observer()).takeCorrections(target.id()), answer);
-            case PURPOSE_PREPARE_CORRECTION -> backend.prepareCorrection(target.id());
+            case PURPOSE_PREPARE_CORRECTION -> {
+                if (request.getAutomatic()) {
+                    backend.prepareAutomaticCorrection(target.id());
+                } else {
+                    backend.prepareCorrection(target.id());
+                }
+            }
             case PURPOSE_TRUST -> backend.trust(target.id(), request.getSystem());
             case PURPOSE_SUSPEND -> {
                 Configuration withheld = target.withDefaults(request.getConfiguration());

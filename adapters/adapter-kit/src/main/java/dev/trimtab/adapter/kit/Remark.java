@@ -12,8 +12,16 @@ import java.util.Locale;
  * @param enforced what the system has instead; empty unless the status is {@link Status#DIFFERS}
  * @param awaitsAttach whether it takes effect by itself when a device attaches again
  * @param message the system's own words for a refusal, or empty. Only people who may read all of the target see them
+ * @param isReadBack whether a read after the write has shown another value. The change that has written the node then differs
  */
-public record Remark(Path path, Status status, String reason, String enforced, boolean awaitsAttach, String message) {
+public record Remark(
+        Path path,
+        Status status,
+        String reason,
+        String enforced,
+        boolean awaitsAttach,
+        String message,
+        boolean isReadBack) {
     private static final int MESSAGE_MAX = 300;
 
     /** What became of the node. */
@@ -37,6 +45,11 @@ public record Remark(Path path, Status status, String reason, String enforced, b
     /** A refusal with the system's own words. */
     public static Remark refused(Path path, String reason, String message) {
         return new Remark(path, Status.REFUSED, reason, "", false, Ascii.truncate(message, MESSAGE_MAX, "..."));
+    }
+
+    /** A remark that does not come from a read after a write. */
+    public Remark(Path path, Status status, String reason, String enforced, boolean awaitsAttach, String message) {
+        this(path, status, reason, enforced, awaitsAttach, message, false);
     }
 
     /** A remark without words of the system. */

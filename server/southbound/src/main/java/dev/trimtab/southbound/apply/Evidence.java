@@ -100,7 +100,7 @@ public record Evidence(
     }
 
     /** Returns the part of this evidence that concerns the edits of one transaction. */
-    Evidence about(List<Path> touched) {
+    public Evidence about(List<Path> touched) {
         Predicate<Path> isTouched = node -> touched.stream().anyMatch(edit -> Nodes.overlap(node, edit));
         return new Evidence(
                 differing.stream().filter(isTouched).toList(),
@@ -140,7 +140,8 @@ public record Evidence(
     public String remark() {
         List<String> parts = new ArrayList<>();
         if (!differing.isEmpty()) {
-            parts.add("the device shows another value or order at " + StateReport.listed(differing));
+            parts.add((basis instanceof Basis.Acknowledged ? "the system" : "the device")
+                    + " shows another value or order at " + StateReport.listed(differing));
         }
         for (LeftBehind why : LeftBehind.values()) {
             List<Path> nodes =

@@ -295,6 +295,11 @@ public interface Backend extends AutoCloseable {
         }
     }
 
+    /** Whether it is an adapter for entries in another process, whose engine runs in the server. Known after {@link #modules}. */
+    default boolean hasEngine() {
+        return false;
+    }
+
     /** The features that came with the last {@link #modules}. Does not block. */
     default Features features() {
         return Features.NONE;

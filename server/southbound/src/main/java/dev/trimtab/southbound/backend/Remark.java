@@ -12,8 +12,16 @@ import java.util.stream.Stream;
  * @param path a list without keys stands for all its entries
  * @param enforced what the system has instead; empty unless it differs
  * @param message the system's own words for a refusal, which may name any value of the target; empty if there are none
+ * @param isReadBack whether a read after the write has shown another value
  */
-public record Remark(Path path, Status status, String reason, String enforced, boolean awaitsAttach, String message) {
+public record Remark(
+        Path path,
+        Status status,
+        String reason,
+        String enforced,
+        boolean awaitsAttach,
+        String message,
+        boolean isReadBack) {
     /** The reason why the node is not in effect. */
     public enum Status {
         REFUSED,
@@ -35,7 +43,7 @@ public record Remark(Path path, Status status, String reason, String enforced, b
     }
 
     public Remark(Path path, Status status, String reason, String enforced) {
-        this(path, status, reason, enforced, false, "");
+        this(path, status, reason, enforced, false, "", false);
     }
 
     /** Whether it is about {@code node}, about something above it, or about something below it. */

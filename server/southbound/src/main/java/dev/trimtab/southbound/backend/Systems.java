@@ -23,7 +23,7 @@ public interface Systems {
     List<Inspection.Difference> takeCorrections() throws BackendRefusedException, BackendUnavailableException;
 
     /** Makes the next Set correct the drift. */
-    void prepareCorrection() throws BackendRefusedException, BackendUnavailableException;
+    void prepareCorrection(boolean isAutomatic) throws BackendRefusedException, BackendUnavailableException;
 
     /**
      * Accepts the system that now answers at an address as the right one. The next Set deletes there the objects that were meant for other

@@ -267,11 +267,11 @@ final class AdapterDriver implements Driver, AutoCloseable {
 
     private DeliveryPlan plan(Goal goal, List<String> takesOver)
             throws BackendRefusedException, BackendUnavailableException {
-        // An adapter inside the server keeps no configuration from one session to the next.
+        // An adapter or an engine inside the server keeps no configuration from one session to the next.
         Route route = Route.of(
                 goal,
                 context.state(goal.now()),
-                !context.policy().correctsDrift() && context.connection().adapter() == null);
+                !context.policy().correctsDrift() && context.connection().adapter() == null && !backend.hasEngine());
         DeliveryPlan plan = context.policy().isExclusive()
                 ? exclusive(goal, route)
                 : new ChangePlanner(context.state(goal.now()), term)
@@ -348,7 +348,7 @@ final class AdapterDriver implements Driver, AutoCloseable {
     public void save(Attempt attempt) throws BackendRefusedException, BackendUnavailableException {
         Systems systems = backend.systems().orElse(null);
         if (attempt.goal().waiting().whole() && systems != null) {
-            systems.prepareCorrection();
+            systems.prepareCorrection(attempt.goal().waiting().requester() == null);
         }
         parts.save(attempt.plan());
     }
@@ -430,7 +430,8 @@ final class AdapterDriver implements Driver, AutoCloseable {
             recorder.confirmed(
                     goal,
                     steps,
-                    Evidence.of(plan, requireNonNull(command.evidence().basis())),
+                    results.readBack(
+                            Evidence.of(plan, requireNonNull(command.evidence().basis()))),
                     results.exceptions(sent, goal.steps()),
                     Stream.empty());
         }

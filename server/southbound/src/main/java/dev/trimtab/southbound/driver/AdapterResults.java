@@ -110,13 +110,15 @@ final class AdapterResults {
         if (!answer.isRepeated() || before == null || before.compareTo(sent.revision()) >= 0) {
             return;
         }
-        Evidence ofRest = Evidence.from(new Basis.Acknowledged(sent.revision()));
+        Evidence ofRest = readBack(Evidence.from(new Basis.Acknowledged(sent.revision())));
+        List<Path> newest = List.of();
         for (Backlog.Step step : steps) {
             if (step.revision().compareTo(before) > 0 && step.revision().compareTo(sent.revision()) < 0) {
-                note(step.transaction(), step.revision(), ofRest, words(touched(step)));
+                note(step.transaction(), step.revision(), ofRest.about(step.touched()), words(touched(step)));
             }
+            newest = step.revision().equals(sent.revision()) ? step.touched() : newest;
         }
-        note(sent.transaction(), sent.revision(), ofRest, exceptions(sent, steps));
+        note(sent.transaction(), sent.revision(), ofRest.about(newest), exceptions(sent, steps));
     }
 
     /** Notes changes that have arrived ahead of their Set. */
@@ -172,7 +174,17 @@ final class AdapterResults {
 
     private Stream<Remark> remarks() {
         return accounting.notInEffect().orElse(List.of()).stream()
-                .filter(remark -> remark.status() != Remark.Status.REFUSED);
+                .filter(remark -> remark.status() != Remark.Status.REFUSED && !remark.isReadBack());
+    }
+
+    /** Adds the nodes that the adapter has read back with other values than it has written. */
+    Evidence readBack(Evidence evidence) {
+        return evidence.and(
+                accounting.notInEffect().orElse(List.of()).stream()
+                        .filter(Remark::isReadBack)
+                        .map(Remark::path)
+                        .toList(),
+                List.of());
     }
 
     /** Returns the new remarks at nodes that no transaction of a Set has edited. Any of those transactions may have caused them. */
@@ -212,8 +224,13 @@ final class AdapterResults {
             arrived.clear(); // the store has them by now
         }
         arrived.add(transaction);
-        results.add(
-                List.of(new TargetResult(backend, transaction, revision, evidence.status(), clock.instant(), exceptions)
-                        .isolated()));
+        results.add(List.of(new TargetResult(
+                        backend,
+                        transaction,
+                        revision,
+                        evidence.status(),
+                        clock.instant(),
+                        ResultRecorder.joined(evidence.remark(), exceptions))
+                .isolated()));
     }
 }

@@ -48,9 +48,9 @@ public final class Accounting {
         report.partlyInEffect(notInEffect().orElse(List.of()).stream().anyMatch(Accounting::isLasting));
     }
 
-    /** Whether a remark belongs in the target's state. One on running sessions is only about one change. See ADR 83. */
+    /** Whether a remark belongs in the target's state. One on running sessions, or from a read-back, is only about one change. See ADR 83. */
     private static boolean isLasting(Remark remark) {
-        return !remark.awaitsAttach();
+        return !remark.awaitsAttach() && !remark.isReadBack();
     }
 
     /** The values that should have an effect and have none; empty while that is unknown. */
@@ -116,7 +116,8 @@ public final class Accounting {
                 member(json, "reason"),
                 member(json, "enforced"),
                 Boolean.parseBoolean(member(json, "awaits-attach")),
-                member(json, "message")));
+                member(json, "message"),
+                Boolean.parseBoolean(member(json, "read-back"))));
     }
 
     private static String member(JsonNode entry, String name) {

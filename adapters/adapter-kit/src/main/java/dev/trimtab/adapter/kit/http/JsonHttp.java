@@ -1,6 +1,7 @@
 package dev.trimtab.adapter.kit.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.primitives.Ints;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.internal.SetTrace;
@@ -159,8 +160,12 @@ public final class JsonHttp implements AutoCloseable {
             status = response.statusCode();
             var answer = new Answer(uri, response.statusCode(), response.body(), response.headers());
             if (answer.status() >= 500 || IN_PASSING.contains(answer.status())) {
-                throw new BackendUnavailableException(uri + " answered " + answer.status()
-                        + (answer.reason().isEmpty() ? "" : ": " + answer.reason()));
+                String reason = uri + " answered " + answer.status()
+                        + (answer.reason().isEmpty() ? "" : ": " + answer.reason());
+                Optional<Integer> seconds = answer.header("Retry-After").map(Ints::tryParse);
+                throw answer.status() == 429 || seconds.isPresent()
+                        ? BackendUnavailableException.later(reason, Duration.ofSeconds(seconds.orElse(0)))
+                        : new BackendUnavailableException(reason);
             }
             return answer;
         } catch (IOException e) {

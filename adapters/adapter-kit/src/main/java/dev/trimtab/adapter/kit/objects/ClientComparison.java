@@ -22,6 +22,11 @@ public interface ClientComparison {
         return true;
     }
 
+    /** Whether the drift of an object is left as it is for now, whatever the policy says. Returns at once. */
+    default boolean keepsDrift(ObjectKey key) {
+        return false;
+    }
+
     /** How many objects one {@link SystemClient#read} of a comparison gets. Always the same answer. */
     default int readsAtOnce() {
         return 50;

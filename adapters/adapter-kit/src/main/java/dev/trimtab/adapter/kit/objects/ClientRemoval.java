@@ -23,6 +23,11 @@ public interface ClientRemoval {
         return false;
     }
 
+    /** Whether an object that somebody else has made is deleted when it leaves the configuration. Otherwise it is released as it is. Always the same answer. */
+    default boolean deletesAdopted() {
+        return true;
+    }
+
     /** The deletions among some changes that the client carries out. Override it if the client spares some objects. Calls no system. */
     default List<ObjectChange.Deleted> deletions(List<ObjectChange> changes) {
         return changes.stream()

@@ -38,6 +38,9 @@ public interface ClientScheduling {
         return false;
     }
 
+    /** A check of all targets at a system begins. A client may then read the system once for all of them. Returns at once. */
+    default void beginCheck(URI system) {}
+
     /** No target has objects at a system any more: connections and watches can be closed. A later change may use it again. */
     default void disconnect(URI system) {}
 }

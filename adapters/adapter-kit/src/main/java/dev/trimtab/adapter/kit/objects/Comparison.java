@@ -142,6 +142,7 @@ record Comparison(SystemClient client, SecretMembers secrets, Predicate<ObjectKe
         }
         return sent.isObject() && held.isObject()
                 ? sent.propertyStream()
+                        .filter(member -> !member.getKey().startsWith("@"))
                         .flatMap(member -> members(
                                 at.appendProperty(member.getKey()), member.getValue(), held.path(member.getKey())))
                 : Stream.of(at);

@@ -273,7 +273,7 @@ final class Driver {
                 }
                 parts.throwIfAny();
                 for (ObjectKey key : plan.deletes()) {
-                    if (ledger.isUndone(key)) {
+                    if (ledger.isUndone(key) || (!client.deletesAdopted() && ledger.isAdopted(key))) {
                         release(key, Optional.ofNullable(originals.get(key)));
                     } else {
                         delete(key);
@@ -447,7 +447,8 @@ final class Driver {
             for (ObjectKey key : keys) {
                 Optional<WantedObject> accepted = ledger.acceptedObject(key);
                 var difference = accepted.flatMap(object -> comparison.of(object, held.get(key)));
-                if (difference.isPresent() && !drift.noteDrift(target, key, difference.get(), isRequested)) {
+                if (difference.isPresent()
+                        && (client.keepsDrift(key) || !drift.noteDrift(target, key, difference.get(), isRequested))) {
                     keepsDrift = true;
                 } else if (!held.containsKey(key)) {
                     ledger.noteGone(system, key);

@@ -75,6 +75,15 @@ final class Ledger extends LedgerView {
         return moves.displaced().stream().map(all::get).toList();
     }
 
+    /** An object that has just moved is the same at its system, and has other names in the model. What it was before an adoption had the old names. */
+    synchronized void renamed(WantedObject object) {
+        change(object.key(), entry -> {
+            LedgerEntry named = entry.accepted() == null ? entry : entry.accepted(object.body(), clock.instant());
+            return named.settled(object).with(entry.adoption() == null ? null : Adoption.UNKNOWN);
+        });
+        index.dropBaseline(object.system());
+    }
+
     /** An object that cannot be read is sent again, since nothing shows that it is there. */
     synchronized void reroute(Reroute reroute) {
         reroute.keys().forEach((from, to) -> {

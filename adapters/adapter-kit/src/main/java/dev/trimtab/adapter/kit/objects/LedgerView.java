@@ -190,6 +190,11 @@ sealed class LedgerView permits Ledger {
         return entry != null && entry.isUndone();
     }
 
+    synchronized boolean isAdopted(ObjectKey key) {
+        LedgerEntry entry = entries.get(key);
+        return entry != null && entry.adoption() != null;
+    }
+
     synchronized boolean hasUndone(URI system) {
         return !index.at(system).undone().isEmpty();
     }

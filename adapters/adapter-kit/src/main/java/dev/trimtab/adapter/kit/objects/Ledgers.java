@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
+import dev.trimtab.adapter.kit.Siblings;
 import dev.trimtab.adapter.kit.Storage;
 import dev.trimtab.model.TargetId;
 import java.io.IOException;
@@ -43,6 +44,7 @@ final class Ledgers {
     private final Map<ObjectKey, TargetId> writtenBeforeBackup = new ConcurrentHashMap<>();
 
     private final Set<ObjectKey> heldBack = ConcurrentHashMap.newKeySet();
+    private volatile Predicate<ObjectKey> isOfSiblings = _ -> false;
 
     private Ledgers(List<TargetId> targets, Function<TargetId, LedgerStore> stores, InstantSource clock)
             throws IOException {
@@ -69,6 +71,15 @@ final class Ledgers {
 
     static Ledgers open(Storage storage, Collection<ObjectKind> kinds, InstantSource clock) throws IOException {
         return new Ledgers(StoredLedger.targets(storage), target -> new StoredLedger(storage, target, kinds), clock);
+    }
+
+    /** From now on, an object that a system has is not taken over from another instance of the adapter. Returns the way to leave. */
+    Runnable join(Siblings siblings) {
+        Predicate<ObjectKey> has = key -> owning(key)
+                .filter(ledger -> ledger.knows(key) && !ledger.isGone(key))
+                .isPresent();
+        isOfSiblings = key -> siblings.anotherHas(key, has);
+        return siblings.add(has);
     }
 
     /** See {@link LedgerStore#restored}. */
@@ -119,6 +130,11 @@ final class Ledgers {
      */
     void claim(TargetId target, Collection<WantedObject> objects, Map<ObjectKey, ObjectNode> found)
             throws BackendException {
+        for (ObjectKey key : found.keySet()) {
+            if (isOfSiblings.test(key)) {
+                throw new BackendRefusedException(key + " belongs to another target");
+            }
+        }
         own(target, objects, found);
         of(target).save();
     }

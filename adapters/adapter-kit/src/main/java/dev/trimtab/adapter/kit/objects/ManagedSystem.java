@@ -395,6 +395,7 @@ final class ManagedSystem implements AutoCloseable {
 
     /** Finds and repairs the drift of each target. Returns whether all is in sync. */
     boolean check() {
+        client.beginCheck(address);
         boolean isInSync = true;
         for (TargetId target : targets()) {
             lock.lock(); // for each target anew: the lock is fair, so that a waiting change gets its turn in between

@@ -52,7 +52,8 @@ record ObjectChanges(SharedClient client, Ledgers ledgers, Function<TargetId, Tr
             if (content.violations().isEmpty()) { // otherwise it gets nothing of the change
                 var difference = new Difference(held(old, system, ledger), content.objects());
                 difference.keep(now.getOrDefault(Wanted.UNKNOWN, SystemContent.NOTHING));
-                changes.addAll(difference.changes(ledger, isUndo));
+                changes.addAll(difference.changes(
+                        ledger, isUndo || !client.forTarget(target).deletesAdopted()));
             }
         }
         return client.usesProxies() ? Reroute.merge(changes) : changes;
@@ -86,7 +87,7 @@ record ObjectChanges(SharedClient client, Ledgers ledgers, Function<TargetId, Tr
             before.values().removeIf(object -> untranslated.serves(object.origin()));
         }
 
-        List<ObjectChange> changes(Ledger ledger, boolean isUndo) {
+        List<ObjectChange> changes(Ledger ledger, boolean releasesAdopted) {
             Map<ObjectKey, Path> movable = new HashMap<>();
             before.values().stream()
                     .filter(object -> client.movesInPlace(object.key().kind()))
@@ -106,7 +107,7 @@ record ObjectChanges(SharedClient client, Ledgers ledgers, Function<TargetId, Tr
             for (WantedObject object : before.values()) {
                 Ownership ownership = ledger.ownershipBefore(object, movable.containsKey(object.key()));
                 changes.add(
-                        ownership.provenance().isDeletedOnRemoval(isUndo)
+                        ownership.provenance().isDeletedOnRemoval(releasesAdopted)
                                 ? new ObjectChange.Deleted(object, ownership)
                                 : new ObjectChange.Released(object));
             }

@@ -73,6 +73,7 @@ public final class ObjectsBackend implements Backend {
     private final SystemsHealth health;
     private Executor executor = Thread::startVirtualThread;
     private SecretMembers secrets = SecretMembers.BY_CLIENT;
+    private Runnable leaveSiblings = () -> {};
 
     /**
      * A backend that does nothing until it is resumed.
@@ -139,6 +140,9 @@ public final class ObjectsBackend implements Backend {
                 context::adapters,
                 context.fence());
         secrets = new SecretMembers(context.model().root());
+        if (!client.decidesTakeOvers()) {
+            leaveSiblings = ledgers.join(context.siblings());
+        }
     }
 
     private ObjectsBackend(
@@ -338,6 +342,11 @@ public final class ObjectsBackend implements Backend {
         adopted.computeIfAbsent(target, _ -> new AdoptedObjects()).add(key, sent);
     }
 
+    /** Gives the kit's own engine for entries its access to the ledgers. It is no part of the interface for adapters. */
+    public LedgerAccess ledgers() {
+        return new LedgerAccess(ledgers, drift, health, systems);
+    }
+
     /** Starts the checks in the background. What each system accepted is in the ledgers. */
     @Override
     public synchronized void resume(Map<TargetId, Configuration> accepted) {
@@ -393,6 +402,7 @@ public final class ObjectsBackend implements Backend {
     /** Breaks off what runs; when it returns, nothing writes a ledger any more. */
     @Override
     public synchronized void close() {
+        leaveSiblings.run();
         systems.close(() -> {
             recognizer.close();
             client.close();

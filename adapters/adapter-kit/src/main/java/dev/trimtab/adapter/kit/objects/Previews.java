@@ -220,7 +220,9 @@ final class Previews {
     private boolean isReleased(ObjectKey key) {
         return ledger.ownership(key)
                 .filter(own -> Ledger.wasImported(key, change)
-                        || !own.provenance().isDeletedOnRemoval(change.isUndo() || ledger.isUndone(key)))
+                        || !own.provenance()
+                                .isDeletedOnRemoval(
+                                        change.isUndo() || ledger.isUndone(key) || !client.deletesAdopted()))
                 .isPresent();
     }
 

@@ -26,18 +26,18 @@ final class Refill {
     /**
      * What the last look has found.
      *
-     * @param kinds of how many kinds the system showed an object of the target
+     * @param signs how many the system showed of the target, as {@link #signs} counts them
      * @param wasAway whether it has given no answer at all since. An error that it answers is no sign of a restart
      */
-    private record Sight(int kinds, Optional<String> run, boolean wasAway) {
+    private record Sight(int signs, Optional<String> run, boolean wasAway) {
         static final Sight FIRST = new Sight(1, Optional.empty(), false);
 
         /** The system will have every kind that it accepts until the next look. */
         static final Sight NOTHING_SENT = new Sight(Integer.MAX_VALUE, Optional.empty(), false);
 
-        /** Whether a restart explains that nothing is left. People delete one kind after the other. */
-        boolean meansRestart(int kindsSent, Optional<String> now) {
-            int lost = Math.min(kinds, kindsSent);
+        /** Whether a restart explains that nothing is left. People delete one thing after the other. */
+        boolean meansRestart(int signsSent, Optional<String> now) {
+            int lost = Math.min(signs, signsSent);
             boolean isNewRun = run.isPresent() && now.isPresent() && !run.equals(now);
             return lost > 1 || (lost == 1 && (wasAway || isNewRun));
         }
@@ -61,7 +61,7 @@ final class Refill {
             sights.put(target, Sight.NOTHING_SENT);
             return;
         }
-        Sight last = sights.getOrDefault(target, Sight.FIRST);
+        Sight last = sights.getOrDefault(target, countsKinds() ? Sight.FIRST : Sight.NOTHING_SENT);
         try {
             recognizer.require(target, system);
             Optional<String> run = client.forTarget(target).run(system);
@@ -69,21 +69,35 @@ final class Refill {
                 return; // such a system is not polled
             }
             Map<ObjectKind, List<ObjectKey>> keys = readable(target);
-            int kinds = 0;
-            for (List<ObjectKey> all : keys.values()) {
-                List<ObjectKey> sample = all.subList(0, Math.min(all.size(), Evidence.SAMPLE));
-                kinds += showsAny(target, List.of(all.getFirst())) || showsAny(target, sample) ? 1 : 0;
+            List<ObjectKey> all = keys.values().stream().flatMap(List::stream).toList();
+            int signs = 0;
+            for (List<ObjectKey> ofKind : keys.values()) {
+                signs += signs(target, ofKind);
             }
-            if (kinds == 0 && last.meansRestart(keys.size(), run)) {
+            if (signs == 0 && last.meansRestart(countsKinds() ? keys.size() : all.size(), run)) {
                 recognizer.verify(target, system, List.of());
-                markIfEmpty(target, keys.values().stream().flatMap(List::stream).toList());
+                markIfEmpty(target, all);
             }
-            sights.put(target, new Sight(kinds, run, false));
+            sights.put(target, new Sight(signs, run, false));
         } catch (BackendException e) {
             if (e instanceof BackendUnavailableException unavailable && unavailable.isSilence()) {
-                sights.put(target, new Sight(last.kinds(), last.run(), true));
+                sights.put(target, new Sight(last.signs(), last.run(), true));
             }
         }
+    }
+
+    /** Trimtab's own adapters have several kinds, and people delete all objects of one at once. Another system may have only one kind. */
+    private boolean countsKinds() {
+        return client.decidesTakeOvers();
+    }
+
+    /** Returns how many signs of life the objects of one kind give: one for the kind, or one for each object of a sample. */
+    private int signs(TargetId target, List<ObjectKey> keys) throws BackendException {
+        List<ObjectKey> sample = keys.subList(0, Math.min(keys.size(), Evidence.SAMPLE));
+        if (countsKinds()) {
+            return showsAny(target, List.of(keys.getFirst())) || showsAny(target, sample) ? 1 : 0;
+        }
+        return client.forTarget(target).probe(system, sample).size();
     }
 
     void forget(TargetId target) {

@@ -11,7 +11,10 @@ import dev.trimtab.adapter.kit.AdapterModel;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.CacheFile;
 import dev.trimtab.adapter.kit.Fence;
+import dev.trimtab.adapter.kit.Siblings;
 import dev.trimtab.adapter.kit.Storage;
+import dev.trimtab.adapter.kit.entries.EntryAdapter;
+import dev.trimtab.adapter.kit.entries.EntryEngine;
 import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.connections.proxy.Proxies;
 import dev.trimtab.core.connection.NamedConnections;
@@ -27,6 +30,7 @@ import dev.trimtab.core.target.Models;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.TargetId;
 import java.io.IOException;
@@ -66,10 +70,15 @@ public final class AdapterHost implements AutoCloseable {
             .softValues()
             .build(CacheLoader.from(model -> model.shareMarks(AdapterModel.load(model.description()))));
 
+    private static final Supplier<LoadedModel> NO_MODEL = Suppliers.memoize(
+            () -> AdapterModel.load(new ModelDescription(new ModelId("none", "1.0.0"), "", List.of())));
+
     private final Adapters adapters;
     private final AdapterConfig config;
     private final Services services;
     private final Map<String, Slot> slots = new ConcurrentHashMap<>();
+    private final Map<String, Siblings> siblings = new ConcurrentHashMap<>();
+    private final RemoteAdapters remote;
     private final Supplier<SystemSection<NamedConnections>> connections;
     private volatile boolean closed;
 
@@ -92,8 +101,38 @@ public final class AdapterHost implements AutoCloseable {
         this.adapters = adapters;
         this.config = config;
         this.services = services;
+        this.remote = new RemoteAdapters(this, services);
         this.connections = Suppliers.memoize(() -> NamedConnections.section(services.targets()));
         adapters.onWithdrawn(adapter -> slots.values().forEach(slot -> slot.stop(adapter)));
+    }
+
+    public RemoteAdapters remote() {
+        return remote;
+    }
+
+    boolean isClosed() {
+        return closed;
+    }
+
+    /** The context of an engine whose adapter is in another process. Without a model, it can only release a target. */
+    AdapterContext sharedContext(String name, Optional<ModelId> model) {
+        Access none = access(AdapterAccess.NONE, services.credentials());
+        return new Context(
+                model.map(this::adapterModel).orElseGet(NO_MODEL),
+                Map.of(),
+                Map.of(),
+                none,
+                _ -> none,
+                _ -> Set.of(),
+                new RecordStorage(services.store(), name, services.generation()),
+                new Siblings(),
+                config.cache(),
+                services.key(),
+                this::requireLeadership);
+    }
+
+    private LoadedModel adapterModel(ModelId model) {
+        return ADAPTER_MODELS.getUnchecked(services.models().require(model).model());
     }
 
     /** Returns the work that restarts an adapter when the named connection in its options has changed. */
@@ -147,7 +186,8 @@ public final class AdapterHost implements AutoCloseable {
             throw new AdapterException(problem.get());
         }
         ModelId model = settings.model();
-        String scope = adapter.isShared() ? SHARED + "-" + model.name() + "-" + model.version() : target.value();
+        String ofModel = adapter instanceof EntryAdapter ? "" : "-" + model.name() + "-" + model.version();
+        String scope = adapter.isShared() ? SHARED + ofModel : target.value();
         return new Lease(
                 target,
                 settings,
@@ -166,6 +206,9 @@ public final class AdapterHost implements AutoCloseable {
         private final Map<TargetId, List<Lease>> leases = new ConcurrentHashMap<>();
 
         private @Nullable AdapterInstance instance;
+        /** In the place of the instance, for an adapter for entries. */
+        private @Nullable EntryInstances entries;
+
         private @Nullable Adapter code;
 
         /** The options of a running adapter that takes a named connection, as they are configured and as the adapter got them. */
@@ -185,11 +228,13 @@ public final class AdapterHost implements AutoCloseable {
             if (!ofTarget.contains(lease)) {
                 ofTarget.add(lease);
             }
-            if (instance == null) {
-                code = adapters.require(lease.settings.name());
-                instance = start(code, lease);
+            if (instance != null) {
+                return instance.address();
             }
-            return instance.address();
+            if (entries == null || code == null) {
+                code = adapters.require(lease.settings.name());
+            }
+            return start(code, lease);
         }
 
         private void awaitHandover(Lease lease) throws AdapterException {
@@ -210,11 +255,11 @@ public final class AdapterHost implements AutoCloseable {
             }
         }
 
-        private AdapterInstance start(Adapter adapter, Lease first) throws AdapterException {
+        /** Returns the address of the instance for the lease's model. */
+        private String start(Adapter adapter, Lease first) throws AdapterException {
             Embedded settings = first.settings;
             try {
-                LoadedModel model = ADAPTER_MODELS.getUnchecked(
-                        services.models().require(settings.model()).model());
+                LoadedModel model = adapterModel(settings.model());
                 Map<String, String> given =
                         adapter.takesNamedConnection() ? resolved(settings.options()) : settings.options();
                 options = adapter.takesNamedConnection() ? new Options(settings.options(), given) : Options.NONE;
@@ -228,10 +273,18 @@ public final class AdapterHost implements AutoCloseable {
                         target -> access(target, settings.name()),
                         target -> embedded(target).map(Embedded::name).collect(Collectors.toSet()),
                         new RecordStorage(services.store(), name, services.generation()),
+                        siblings.computeIfAbsent(settings.name(), _ -> new Siblings()),
                         privateFolder(config.cache().resolve(name)),
                         services.key(),
                         AdapterHost.this::requireLeadership);
-                return new AdapterInstance(adapter, context);
+                if (adapter instanceof EntryAdapter small) {
+                    if (entries == null) {
+                        entries = new EntryInstances(new EntryEngine(small.name(), small.open(context), context));
+                    }
+                    return entries.address(context);
+                }
+                instance = new AdapterInstance(adapter.start(context), context);
+                return instance.address();
             } catch (IllegalArgumentException | IOException | FailureException e) {
                 throw new AdapterException("adapter " + settings.name() + " cannot start: " + e.getMessage(), e);
             } catch (RuntimeException | LinkageError e) { // an adapter's fault concerns only its targets
@@ -289,11 +342,16 @@ public final class AdapterHost implements AutoCloseable {
 
         synchronized void stop() {
             AdapterInstance running = instance;
+            EntryInstances engine = entries;
             instance = null;
+            entries = null;
             options = Options.NONE;
             code = null;
             if (running != null) {
                 running.close();
+            }
+            if (engine != null) {
+                engine.close();
             }
         }
     }
@@ -343,6 +401,7 @@ public final class AdapterHost implements AutoCloseable {
             Function<TargetId, Access> ofTargets,
             Function<TargetId, Set<String>> adaptersOfTargets,
             Storage storage,
+            Siblings siblings,
             Path cacheFolder,
             Keyring key,
             Fence fence)
@@ -376,5 +435,6 @@ public final class AdapterHost implements AutoCloseable {
     public void close() {
         closed = true;
         slots.values().forEach(Slot::stop);
+        remote.stop();
     }
 }

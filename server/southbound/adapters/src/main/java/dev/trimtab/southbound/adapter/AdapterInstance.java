@@ -1,7 +1,7 @@
 package dev.trimtab.southbound.adapter;
 
-import dev.trimtab.adapter.kit.Adapter;
 import dev.trimtab.adapter.kit.AdapterContext;
+import dev.trimtab.adapter.kit.Backend;
 import dev.trimtab.adapter.kit.EmbeddedAdapter;
 import io.grpc.Server;
 import io.grpc.inprocess.InProcessServerBuilder;
@@ -16,8 +16,8 @@ final class AdapterInstance implements AutoCloseable {
     private final EmbeddedAdapter adapter;
     private final Server server;
 
-    AdapterInstance(Adapter code, AdapterContext context) throws IOException {
-        this.adapter = new EmbeddedAdapter(code, context);
+    AdapterInstance(Backend backend, AdapterContext context) throws IOException {
+        this.adapter = new EmbeddedAdapter(backend, context);
         this.server = InProcessServerBuilder.forName(address)
                 .addService(adapter.service())
                 .addService(adapter.actions())

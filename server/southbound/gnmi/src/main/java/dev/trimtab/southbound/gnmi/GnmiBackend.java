@@ -354,7 +354,13 @@ final class GnmiBackend implements Backend {
     @Override
     public void release(long term, boolean deletes, boolean isUndo)
             throws BackendRefusedException, BackendUnavailableException {
+        capabilities.tryModules(); // it finds the engine of an adapter for entries
         adapter.release(term, deletes, isUndo);
+    }
+
+    @Override
+    public boolean hasEngine() {
+        return connection.hasEngine();
     }
 
     @Override

@@ -11,6 +11,7 @@ import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.Backend.Features;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.List;
@@ -95,10 +96,7 @@ final class GnmiCapabilities {
 
     private List<Backend.Module> askForModules() throws BackendRefusedException, BackendUnavailableException {
         try {
-            CapabilityResponse answer = gNMIGrpc.newBlockingStub(connection.channel())
-                    .withInterceptors(peer)
-                    .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS)
-                    .capabilities(CapabilityRequest.getDefaultInstance());
+            CapabilityResponse answer = askBackendOrEngine();
             features = SetExtension.features(answer.getExtensionList())
                     .map(told -> new Features(
                             told.getEachTransaction(),
@@ -116,6 +114,27 @@ final class GnmiCapabilities {
         } catch (StatusRuntimeException e) {
             throw GnmiStatuses.translated(e);
         }
+    }
+
+    private CapabilityResponse askBackendOrEngine() throws BackendUnavailableException {
+        if (connection.hasEngine()) {
+            var _ = connection.findEngine();
+        }
+        try {
+            return ask();
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED && connection.findEngine()) {
+                return ask();
+            }
+            throw e;
+        }
+    }
+
+    private CapabilityResponse ask() {
+        return gNMIGrpc.newBlockingStub(connection.channel())
+                .withInterceptors(peer)
+                .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS)
+                .capabilities(CapabilityRequest.getDefaultInstance());
     }
 
     Features features() {

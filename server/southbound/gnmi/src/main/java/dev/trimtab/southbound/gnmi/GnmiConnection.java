@@ -18,6 +18,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -37,8 +38,11 @@ final class GnmiConnection implements AutoCloseable {
     final RecentSets sets = new RecentSets();
 
     private final Dialer dialer;
+    private final EngineRoute route;
     private final Runnable onSession;
     private @Nullable ManagedChannel channel;
+    /** The channel to the engine of an adapter for entries, in the present session. */
+    private @Nullable ManagedChannel engine;
     /** This channel carries what the backend reports. It is null while nobody subscribes. */
     private @Nullable ManagedChannel reports;
     /** The channel {@link #reports}, with the bounds on the size of answers. */
@@ -55,7 +59,8 @@ final class GnmiConnection implements AutoCloseable {
     private volatile String problem = "";
 
     /** @param onSession called after each change of {@link #session} or {@link #problem} */
-    GnmiConnection(Dialer dialer, Runnable onSession) {
+    GnmiConnection(Dialer dialer, EngineRoute route, Runnable onSession) {
+        this.route = route;
         this.dialer = dialer;
         this.onSession = onSession;
     }
@@ -71,10 +76,63 @@ final class GnmiConnection implements AutoCloseable {
 
     /** Returns the current channel. Without a connection, it returns a channel whose calls fail. */
     synchronized Channel channel() {
-        if (channel == null) {
+        if (engine != null) {
+            return ClientInterceptors.intercept(engine, sets);
+        }
+        if (channel == null || route.isAdapter()) {
             throw Status.UNAVAILABLE.withDescription(problem).asRuntimeException();
         }
         return dialer.bounded(ClientInterceptors.intercept(channel, throttling, sets));
+    }
+
+    /** Whether the backend is an adapter for entries, as far as that is known. */
+    boolean hasEngine() {
+        return route.isAdapter();
+    }
+
+    /** Returns whether the backend is an adapter for entries. If so, the calls of this session go to its engine from now on. Blocks. */
+    boolean findEngine() throws BackendUnavailableException {
+        long asked;
+        ManagedChannel network;
+        synchronized (this) {
+            if (engine != null) {
+                return true;
+            }
+            asked = session;
+            network = channel;
+        }
+        if (network == null || asked == 0) {
+            throw new BackendUnavailableException(problem.isEmpty() ? "there is no connection" : problem);
+        }
+        Optional<ManagedChannel> opened = route.open(network);
+        if (opened.isPresent() && !use(opened.get(), asked)) {
+            opened.get().shutdownNow();
+            throw new BackendUnavailableException(GnmiStatuses.ENDED);
+        }
+        opened.ifPresent(one -> followEngine(one, false));
+        return opened.isPresent();
+    }
+
+    private synchronized boolean use(ManagedChannel opened, long asked) {
+        engine = session == asked ? opened : engine;
+        return session == asked;
+    }
+
+    /** An engine stops when its adapter has other functions. A new session then finds the next one. */
+    private void followEngine(ManagedChannel opened, boolean wasReady) {
+        ConnectivityState state = opened.getState(true);
+        if (state == ConnectivityState.READY
+                || (!wasReady && state != ConnectivityState.TRANSIENT_FAILURE && state != ConnectivityState.SHUTDOWN)) {
+            opened.notifyWhenStateChanged(state, () -> followEngine(opened, state == ConnectivityState.READY));
+        } else if (loseEngine(opened)) {
+            failed("the adapter is being restarted");
+            onSession.run();
+        }
+    }
+
+    @SuppressWarnings("ReferenceEquality") // the end of an abandoned channel is ignored
+    private synchronized boolean loseEngine(ManagedChannel opened) {
+        return engine == opened && channel != null && enter(channel, false);
     }
 
     /**
@@ -85,7 +143,7 @@ final class GnmiConnection implements AutoCloseable {
      */
     void report(boolean isWide, Consumer<Channel> call) {
         try {
-            call.accept(isWide ? reports() : dialer.reporting(channel()));
+            call.accept(isWide && !hasEngine() ? reports() : dialer.reporting(channel()));
         } catch (DialException e) {
             failed(String.valueOf(e.getMessage()));
         }
@@ -201,6 +259,7 @@ final class GnmiConnection implements AutoCloseable {
             problem = "";
         } else {
             endReports();
+            endEngine();
         }
         return true;
     }
@@ -251,16 +310,27 @@ final class GnmiConnection implements AutoCloseable {
         }
     }
 
+    private void endEngine() {
+        ManagedChannel ended = engine;
+        engine = null;
+        route.disconnect();
+        if (ended != null) {
+            ended.shutdownNow();
+        }
+    }
+
     @Override
     public void close() {
         shutDown();
         // An adapter may be slow to stop. The one thread for the reports of all backends needs the lock meanwhile.
         dialer.close();
+        route.close();
     }
 
     private synchronized void shutDown() {
         closed = true;
         endReports();
+        endEngine();
         session = 0;
         if (channel != null) {
             channel.shutdownNow();

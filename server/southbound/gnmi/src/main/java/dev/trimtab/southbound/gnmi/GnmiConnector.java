@@ -62,7 +62,10 @@ public final class GnmiConnector implements Connector {
         Dialer dialer = adapter == null
                 ? new NetworkDialer(settings, contexts, credentials, proxies, messageBytesMax, reports)
                 : new InProcessDialer(adapters, target, adapter, reports);
-        var connection = new GnmiConnection(dialer, onSession);
+        var connection = new GnmiConnection(
+                dialer,
+                new EngineRoute(() -> adapters.remote().lease(target, stored), settings.requestTimeout()),
+                onSession);
         connection.dial();
         var profile = new LearnedProfile(settings.profile(), onSession);
         return new GnmiBackend(

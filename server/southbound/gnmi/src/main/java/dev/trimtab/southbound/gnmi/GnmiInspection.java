@@ -87,8 +87,11 @@ final class GnmiInspection implements Inspection, Systems {
     }
 
     @Override
-    public void prepareCorrection() throws BackendRefusedException, BackendUnavailableException {
-        ask(Purpose.PURPOSE_PREPARE_CORRECTION, "");
+    public void prepareCorrection(boolean isAutomatic) throws BackendRefusedException, BackendUnavailableException {
+        ask(InspectRequest.newBuilder()
+                .setPurpose(Purpose.PURPOSE_PREPARE_CORRECTION)
+                .setAutomatic(isAutomatic)
+                .build());
     }
 
     @Override
@@ -115,7 +118,7 @@ final class GnmiInspection implements Inspection, Systems {
         try {
             return ask(Purpose.PURPOSE_PROGRESS, "").getProgress();
         } catch (BackendRefusedException _) {
-            return ""; // an adapter need not report its progress, and those in Python do not
+            return ""; // an adapter need not report its progress
         }
     }
 

@@ -1,11 +1,13 @@
 package dev.trimtab.southbound.gnmi;
 
+import dev.trimtab.adapter.kit.entries.RemoteSystem;
 import dev.trimtab.connections.CertificatePins;
 import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.connections.proxy.Proxies;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.vendor.Vendor;
 import dev.trimtab.core.vendor.Vendors;
+import dev.trimtab.proto.adapter.v1.Description;
 import dev.trimtab.proto.gnmi.CapabilityRequest;
 import dev.trimtab.proto.gnmi.gNMIGrpc;
 import dev.trimtab.southbound.backend.Backend;
@@ -18,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Tests a connection: asks a backend once for its Capabilities, with the same settings as the server's own connection. */
@@ -101,6 +104,13 @@ public final class GnmiProbe {
             return new Result(place + " answers in gNMI", capabilities, null);
         } catch (StatusRuntimeException e) {
             Status status = e.getStatus();
+            if (status.getCode() == Status.Code.UNIMPLEMENTED) {
+                try {
+                    return adapter(new RemoteSystem.Connection(channel, TIMEOUT).describe(), place);
+                } catch (StatusRuntimeException other) {
+                    status = other.getStatus();
+                }
+            }
             return new Result(
                     switch (status.getCode()) {
                         case UNAUTHENTICATED, PERMISSION_DENIED -> place + " refuses the login, or wants one";
@@ -111,6 +121,18 @@ public final class GnmiProbe {
         } finally {
             channel.shutdownNow();
         }
+    }
+
+    /** An adapter for entries has the modules of its lists. */
+    private static Result adapter(Description description, String place) {
+        List<AnnouncedModule> modules = Stream.concat(
+                        Stream.of("trimtab-adapter"),
+                        description.getListsList().stream()
+                                .map(list -> list.getPath().replaceAll("^/|:.*", "")))
+                .distinct()
+                .map(name -> new AnnouncedModule(name, "", null))
+                .toList();
+        return new Result(place + " answers as an adapter", new Capabilities(modules, List.of("JSON_IETF")), null);
     }
 
     /** Capabilities have no features, but the devices of some vendors list them in their state. */

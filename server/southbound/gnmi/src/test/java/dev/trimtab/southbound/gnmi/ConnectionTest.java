@@ -140,6 +140,7 @@ class ConnectionTest {
                         stopped.join();
                     }
                 },
+                new EngineRoute(() -> null, Duration.ZERO),
                 () -> {});
         Thread.startVirtualThread(connection::close);
         stopping.join();

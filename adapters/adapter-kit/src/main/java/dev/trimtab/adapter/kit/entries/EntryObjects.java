@@ -1,0 +1,132 @@
+package dev.trimtab.adapter.kit.entries;
+
+import static dev.trimtab.engine.json.Jackson.JSON;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Sets;
+import dev.trimtab.adapter.kit.entries.EntryModel.Shape;
+import dev.trimtab.adapter.kit.entries.EntryValues.Deviation;
+import dev.trimtab.adapter.kit.objects.ObjectKey;
+import dev.trimtab.adapter.kit.objects.ObjectKind;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The form in which the kit keeps an entry. The object's name has the key values of the entry and of those above it. Its body is the entry,
+ * with members of the engine that begin with {@code @}. The order of a target's entries in one list is an object too.
+ */
+final class EntryObjects {
+    private static final String KIND = "@kind";
+    private static final String NORMALIZED = "@normalized";
+    private static final String ORDER = "order";
+    private static final Pattern SEPARATOR = Pattern.compile("\\\\(.)|/", Pattern.DOTALL);
+
+    private EntryObjects() {}
+
+    /** @param values the {@linkplain EntryValues#identity identities} of the entry and of those above it */
+    static ObjectKey key(ObjectKind kind, URI system, List<String> values) {
+        return new ObjectKey(
+                kind,
+                system,
+                values.size() == 1
+                        ? values.getFirst()
+                        : values.stream()
+                                .map(value -> value.replace("\\", "\\\\").replace("/", "\\/"))
+                                .collect(Collectors.joining("/")));
+    }
+
+    /** Each target orders its own entries, so its name comes last. */
+    static ObjectKey orderKey(Shape shape, URI system, List<String> parents, TargetId target) {
+        return key(shape.list().orderKind(), system, joined(parents, List.of(target.value())));
+    }
+
+    static List<String> joined(List<String> parents, List<String> own) {
+        return Stream.concat(parents.stream(), own.stream()).toList();
+    }
+
+    static boolean isOrder(Shape shape, ObjectKey key) {
+        return key.kind().equals(shape.list().orderKind());
+    }
+
+    /** The values that {@link #key} was given. */
+    static List<String> values(Shape shape, ObjectKey key) {
+        if (shape.parentKeys() == 0
+                && (isOrder(shape, key) || shape.schema().keys().size() == 1)) {
+            return List.of(key.name());
+        }
+        List<String> values = new ArrayList<>();
+        var value = new StringBuilder();
+        Matcher special = SEPARATOR.matcher(key.name());
+        while (special.find()) {
+            special.appendReplacement(value, "$1");
+            if (special.group(1) == null) {
+                values.add(value.toString());
+                value.setLength(0);
+            }
+        }
+        values.add(special.appendTail(value).toString());
+        return values;
+    }
+
+    static List<String> parents(Shape shape, ObjectKey key) {
+        return values(shape, key).subList(0, shape.parentKeys());
+    }
+
+    /** Makes a body of an entry, which it changes. */
+    static ObjectNode body(ObjectKind kind, ObjectNode entry, JsonNode normalized) {
+        if (!normalized.equals(entry)) {
+            entry.set(NORMALIZED, normalized);
+        }
+        return entry.put(KIND, kind.name());
+    }
+
+    static ObjectNode orderBody(Shape shape, Collection<String> names) {
+        ObjectNode body =
+                JSON.createObjectNode().put(KIND, shape.list().orderKind().name());
+        names.forEach(body.putArray(ORDER)::add);
+        return body;
+    }
+
+    /** The names of the objects in the body of an order. */
+    static List<String> order(JsonNode body) {
+        return body.path(ORDER).valueStream().map(JsonNode::asText).toList();
+    }
+
+    static String kind(JsonNode body) {
+        return body.path(KIND).asText();
+    }
+
+    /** A copy of the entry in a body, as it is configured. */
+    static ObjectNode entry(JsonNode body) {
+        return ((ObjectNode) body).deepCopy().remove(List.of(KIND, NORMALIZED));
+    }
+
+    /** What the system should show for a body. */
+    static JsonNode expected(JsonNode body) {
+        return body.has(NORMALIZED) ? body.path(NORMALIZED) : body;
+    }
+
+    /** Returns where a system does not show a body. An order counts only for the entries that the system has. */
+    static List<Deviation> deviations(Shape shape, JsonNode body, JsonNode shown) {
+        if (!kind(body).equals(shape.list().orderKind().name())) {
+            return EntryValues.deviations(shape.schema(), expected(body), shown, false);
+        }
+        Set<String> wanted = new LinkedHashSet<>(order(body));
+        Set<String> found = new LinkedHashSet<>(order(shown));
+        return Iterables.elementsEqual(Sets.intersection(wanted, found), Sets.intersection(found, wanted))
+                ? List.of()
+                : List.of(new Deviation(Path.ROOT, shape.schema(), shown, true));
+    }
+}
