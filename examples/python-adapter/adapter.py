@@ -27,7 +27,8 @@ def delete(message: Entry) -> None:
     (FOLDER / f"{message['name']}.txt").unlink()
 
 
-ENTRIES = Entries("/motd:message", key="name", read=read, write=write, delete=delete)
+# An undo brings a deleted message back whole. For entries that hold data, such as databases, remove `restorable`.
+ENTRIES = Entries("/motd:message", key="name", read=read, write=write, delete=delete, restorable=True)
 
 if __name__ == "__main__":
     serve(ENTRIES)

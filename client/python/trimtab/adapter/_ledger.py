@@ -1,61 +1,35 @@
-"""What the adapter must remember of one target across restarts."""
+"""Hands over the ledgers that release 0.9.0 has kept in the folder of --data, one file for each target."""
 
 import json
-import os
-from dataclasses import asdict, dataclass, field
+import re
 from pathlib import Path
-
-from trimtab.adapter._entries import Entry
-from trimtab.adapter._tree import Tree
+from typing import Any
 
 
-@dataclass
-class Record:
-    """An entry that the adapter manages. It is recorded before it is written, so that a crash forgets none.
-
-    list_path: the path of its `Entries`.
-    sent: what the system has accepted last; None before the first write.
-    is_sure: False while a write is under way, and after one has failed.
-    original: the entry as it was found, if somebody else has made it. Such an entry is never deleted.
-    is_undone: whether an undo has taken it out of the configuration.
-    is_lost: whether the system has restarted without it, and has not been given it again.
-    """
-
-    list_path: str
-    sent: Entry | None = None
-    is_sure: bool = False
-    original: Entry | None = None
-    is_undone: bool = False
-    is_lost: bool = False
+def has_ledgers(folder: Path) -> bool:
+    """Raises OSError for a folder that cannot be listed, because it may have ledgers."""
+    try:
+        return any(file.suffix == ".ledger" for file in folder.iterdir())
+    except FileNotFoundError, NotADirectoryError:
+        return False
 
 
-@dataclass
-class Ledger:
-    """accepted: the configuration that the system has taken as a whole last. The server's differences build on it."""
-
-    accepted: Tree | None = None
-    records: dict[str, Record] = field(default_factory=dict)
-    reports_drift: bool = False
-    term: int = 0
-
-    @staticmethod
-    def load(file: Path) -> Ledger:
-        try:
-            stored = json.loads(file.read_bytes())
-            return Ledger(**{**stored, "records": {path: Record(**one) for path, one in stored["records"].items()}})
-        except (ValueError, TypeError, KeyError) as error:
-            raise ValueError(f"the ledger {file} cannot be read: {error}") from error
-
-    def save(self, file: Path) -> None:
-        """The file is for its owner alone, because a configuration may have secrets."""
-        draft = file.with_suffix(".new")
-        with open(draft, "w", encoding="utf-8", opener=lambda path, flags: os.open(path, flags, 0o600)) as out:
-            json.dump(asdict(self), out, default=str)
-            out.flush()
-            os.fsync(out.fileno())
-        draft.replace(file)
-        folder = os.open(file.parent, os.O_RDONLY)
-        try:
-            os.fsync(folder)
-        finally:
-            os.close(folder)
+def hand_over(folder: Path, target: str, is_stored: bool) -> list[dict[str, Any]]:
+    """Returns the fields of each LedgerRecord, or deletes the file if the server has stored them."""
+    if not re.fullmatch(r"\w[\w.-]{0,127}", target, re.ASCII):
+        raise ValueError("the request has no valid target")
+    file = folder / f"{target}.ledger"
+    if is_stored:
+        file.with_suffix(".new").unlink(missing_ok=True)  # a draft that a crash has left, with secrets
+        file.unlink(missing_ok=True)
+        return []
+    try:
+        return [
+            {"path": path, "is_sure": bool(record["is_sure"])}
+            | {name: json.dumps(record[name]) for name in ("sent", "original") if record[name] is not None}
+            for path, record in json.loads(file.read_bytes())["records"].items()
+        ]
+    except FileNotFoundError:
+        return []
+    except (OSError, ValueError, TypeError, KeyError, AttributeError) as error:
+        raise OSError(f"the ledger {file} cannot be read: {type(error).__name__}: {error}") from error

@@ -1,57 +1,63 @@
 """The command line of an adapter."""
 
 import argparse
-import fcntl
+import asyncio
+import contextlib
 import logging
+import math
+import resource
 import signal
 import sys
-import threading
 from collections.abc import Sequence
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 from trimtab.adapter._entries import Entries
-from trimtab.adapter._system import System
 
-CHECK_SECONDS = 5
+INTERVAL_MAX = 86_400
+FILES_MAX = 10_240
 
 
-def serve(first: Entries, *more: Entries, arguments: Sequence[str] | None = None) -> None:
-    """Serves the adapter until SIGTERM or Ctrl-C. Name a list before the lists whose entries refer to it.
+def serve(first: Entries, *more: Entries, interval: float = 5, arguments: Sequence[str] | None = None) -> None:
+    """Serves the adapter until SIGTERM or Ctrl-C. Name a list before the lists that are inside it, or refer to it.
 
+    interval: the seconds between two reads of the whole system, from 1 to 86,400.
     arguments: the options --listen, --data and --credentials; by default those of the command line.
     """
+    if not 1 <= interval <= INTERVAL_MAX:
+        raise ValueError(f"the interval must be from 1 to {INTERVAL_MAX} seconds, not {interval}")
     parser = argparse.ArgumentParser(description=f"The adapter for the model {first.module}.")
     parser.add_argument("--listen", default="127.0.0.1:9400", metavar="HOST:PORT", help="default: %(default)s")
     parser.add_argument(
-        "--data", type=Path, default="data", metavar="DIR", help="the folder of the ledgers; default: data"
+        "--data", type=Path, default="data", metavar="DIR", help="where release 0.9.0 kept its ledgers; default: data"
     )
     parser.add_argument(
         "--credentials", type=Path, metavar="DIR", help="a folder with tls.crt and tls.key, and with ca.crt or token"
     )
     options = parser.parse_args(arguments)
     logging.basicConfig(format="%(asctime)s %(levelname)s %(message)s")
+    # Each target keeps a connection, and a process may often open only 256 or 1,024 files.
+    soft, hard = resource.getrlimit(resource.RLIMIT_NOFILE)
+    with contextlib.suppress(ValueError, OSError):
+        resource.setrlimit(resource.RLIMIT_NOFILE, (max(soft, min(hard, FILES_MAX)), hard))
+    asyncio.run(_run([first, *more], math.ceil(interval), options))
+
+
+async def _run(lists: Sequence[Entries], interval: int, options: argparse.Namespace) -> None:
     try:
-        from trimtab.adapter._server import start
-        from trimtab.adapter._service import Service
+        from trimtab.adapter._server import methods, start
     except ImportError as error:
         sys.exit(f"an adapter needs gRPC, which the extra trimtab[adapter] installs: {error}")
-    try:
-        options.data.mkdir(mode=0o700, parents=True, exist_ok=True)
-        lock = (options.data / "lock").open("w")
-        fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
-        service = Service(System([first, *more]), options.data)
-        server, port = start(service, options.listen, options.credentials)
-    except BlockingIOError:
-        sys.exit(f"another adapter uses the folder {options.data}")
-    except (OSError, ValueError, RuntimeError) as error:
-        sys.exit(f"the adapter cannot start: {error}")
-    stop = threading.Event()
-    for number in (signal.SIGTERM, signal.SIGINT):
-        signal.signal(number, lambda *_: stop.set())
-    print(f"listening at {options.listen.rpartition(':')[0]}:{port}", flush=True)
-    with lock:
-        while not stop.is_set():
-            service.check()
-            stop.wait(CHECK_SECONDS)
-        with service.lock:
-            server.stop(None)
+    with ThreadPoolExecutor(max_workers=1) as worker:
+        service = methods(lists, interval, options.data, worker)
+        try:
+            server, port = await start(service, options.listen, options.credentials)
+        except (OSError, ValueError, RuntimeError) as error:
+            sys.exit(f"the adapter cannot start: {error}")
+        stop = asyncio.Event()
+        for number in (signal.SIGTERM, signal.SIGINT):
+            asyncio.get_running_loop().add_signal_handler(number, stop.set)
+        print(f"listening at {options.listen.rpartition(':')[0]}:{port}", flush=True)
+        await stop.wait()
+        await server.stop(None)
+        worker.shutdown(cancel_futures=True)  # waits for the function that is running
