@@ -82,9 +82,10 @@ stage() {
             fail "the adapter kit cannot be built; see $home/target/package.log"
         printf '%s\n' "$JAVA_HOME" >"$mark"
     fi
-    rm -rf "$staged"/{docs,yang,deploy,workflow,examples,client,app/manual,app/examples}
-    mkdir "$staged"/{workflow,examples}
+    rm -rf "$staged"/{docs,yang,proto,deploy,workflow,examples,client,app/manual,app/examples}
+    mkdir -p "$staged"/{workflow,examples,proto/src/main}
     cp -R "$home"/{README.md,CHANGELOG.md,CONTRIBUTING.md,SECURITY.md,LICENSE,docs,yang,deploy} "$staged"
+    cp -R "$home/proto/src/main/proto" "$staged/proto/src/main" # where the links in docs/ lead
     cp -R "$home/workflow/library" "$staged/workflow"
     cp -R "$home"/examples/{cluster,services,simulated-core} "$staged/examples"
     stage_templates

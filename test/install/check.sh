@@ -92,6 +92,7 @@ check_programs() {
     chmod -R a-w "$2"
     cd "$2" # nothing may need to write into the current folder either
     [ -s docs/how-to/install.md ] || fail 'there are no docs'
+    [ -s proto/src/main/proto/trimtab/adapter/v1/entries.proto ] || fail 'there is no protocol for adapters'
     [ -s app/manual/index.html ] || [ -z "${CI:-}" ] || fail 'there is no manual for the portal'
     expect "^trimtab $version\$" "$trimtab" --version
     expect '^Usage' 'TRIMTAB_JAVA_OPTIONS=-XX:+UseSerialGC -XX:MaxRAM=512m -XX:AOTMode=on' "$trimtab" restore --help
