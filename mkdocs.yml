@@ -183,6 +183,7 @@ nav:
           - reference/models.md
           - reference/yang-models.md
           - reference/migrations.md
+          - reference/entry-adapters.md
           - reference/adapter-protocol.md
           - reference/adapter-kit.md
           - reference/python-adapters.md
