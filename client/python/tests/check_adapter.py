@@ -235,7 +235,7 @@ class CallsTest(Served):
             (TimeoutError("late"), "outage", "TimeoutError: late", 0),
             (subprocess.TimeoutExpired(command, 1), "outage", "a command has not ended in time", 0),
             (URLError("down"), "outage", "URLError: <urlopen error down>", 0),
-            (BusyError(), "busy", "the system asks to try later", 0),
+            (BusyError(), "busy", "the system is busy", 0),
             (BusyError("full", 2.5), "busy", "full", 3),
             (BusyError("full", -1), "busy", "full", 0),
             (urllib_error(429, "12"), "busy", f"{status} 429", 12),

@@ -20,7 +20,7 @@ class BusyError(Exception):
     """The system asks to try later. The server waits for this number of seconds, and at least for one."""
 
     def __init__(self, reason: str = "", seconds: float = 0) -> None:
-        super().__init__(reason or "the system asks to try later")
+        super().__init__(reason or "the system is busy")
         self.seconds = float(seconds)
 
 
