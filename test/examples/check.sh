@@ -13,6 +13,6 @@ rm -rf "$home/target/example-repository/dev/trimtab"
 cd "$work/dns-zone"
 "$home/mvnw" -B -ntp -Dmaven.repo.local="$home/target/example-repository" -Dmaven.repo.local.tail="$HOME/.m2/repository" \
     package </dev/null >log 2>&1 || { tail -n 40 log; exit 1; }
-grep -q 'Tests run: 2, Failures: 0' log
+grep -q 'Tests run: 1, Failures: 0' log
 "$JAVA_HOME/bin/jar" --list --file target/dns-zone-adapter.jar >contents
 grep -qx META-INF/services/dev.trimtab.adapter.kit.Adapter contents

@@ -7,15 +7,13 @@ import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** A stand-in for the system. Test against the real program if you can. */
 final class NameServer implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    final Map<String, ObjectNode> records = new ConcurrentHashMap<>();
-    final Set<String> locked = ConcurrentHashMap.newKeySet();
+    private final Map<String, ObjectNode> records = new ConcurrentHashMap<>();
     private final HttpServer server;
 
     NameServer() throws IOException {
@@ -31,22 +29,17 @@ final class NameServer implements AutoCloseable {
     private void answer(HttpExchange exchange) throws IOException {
         try (exchange) {
             String name = exchange.getRequestURI().getPath().substring("/records/".length());
-            String method = exchange.getRequestMethod();
-            if (!method.equals("GET") && locked.contains(name)) {
-                exchange.sendResponseHeaders(422, -1);
-                return;
-            }
-            ObjectNode record = switch (method) {
+            Object answer = switch (exchange.getRequestMethod()) {
                 case "PATCH" ->
                     records.merge(
                             name,
                             JSON.readValue(exchange.getRequestBody(), ObjectNode.class),
                             (old, fields) -> old.deepCopy().setAll(fields));
                 case "DELETE" -> records.remove(name);
-                default -> records.get(name);
+                default -> records.values();
             };
-            byte[] body = JSON.writeValueAsBytes(record);
-            exchange.sendResponseHeaders(record == null ? 404 : 200, body.length);
+            byte[] body = JSON.writeValueAsBytes(answer);
+            exchange.sendResponseHeaders(answer == null ? 404 : 200, body.length);
             exchange.getResponseBody().write(body);
         }
     }

@@ -48,7 +48,7 @@ class CredentialsTest {
         Files.copy(client.certificate().toPath(), credentials.resolve("ca.crt"));
         Files.writeString(credentials.resolve("token"), "open-sesame\n");
         var settings = AdapterSettings.of("127.0.0.1", 0, folder).withCredentials(credentials);
-        adapter = HostsAdapter.start(settings, new FakeSystems(HostsTranslation.RECORD));
+        adapter = HostsProcess.start(settings, new FakeSystems(HostsTranslation.RECORD));
     }
 
     @BeforeAll
@@ -105,7 +105,7 @@ class CredentialsTest {
     @Test
     void adapterThatAsksNobodyIsForItsOwnMachineOnly(@TempDir Path other) {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> HostsAdapter.start(
+                .isThrownBy(() -> HostsProcess.start(
                         AdapterSettings.of("0.0.0.0", 0, other), new FakeSystems(HostsTranslation.RECORD)))
                 .withMessageContaining("everybody on the network");
     }

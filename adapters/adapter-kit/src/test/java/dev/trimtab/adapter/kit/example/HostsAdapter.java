@@ -1,31 +1,30 @@
 package dev.trimtab.adapter.kit.example;
 
-import dev.trimtab.adapter.kit.AdapterModel;
-import dev.trimtab.adapter.kit.AdapterServer;
-import dev.trimtab.adapter.kit.AdapterSettings;
+import dev.trimtab.adapter.kit.Adapter;
+import dev.trimtab.adapter.kit.AdapterContext;
+import dev.trimtab.adapter.kit.Backend;
 import dev.trimtab.adapter.kit.objects.ObjectsBackend;
 import dev.trimtab.adapter.kit.objects.ObjectsSettings;
-import dev.trimtab.adapter.kit.objects.SystemClient;
-import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.ModelId;
-import dev.trimtab.model.YangResources;
 import java.io.IOException;
-import java.util.Set;
 
-/** Serves the model {@code hosts} 1.0.0 in front of name servers. */
-final class HostsAdapter {
-    private static final ModelDescription MODEL = new ModelDescription(
-            new ModelId("hosts", "1.0.0"),
-            "Hosts and their addresses",
-            new YangResources(HostsAdapter.class.getClassLoader())
-                    .implemented("yang/hosts", "hosts")
-                    .sources());
+/** The adapter {@code hosts}. */
+public final class HostsAdapter implements Adapter {
+    @Override
+    public String name() {
+        return "hosts";
+    }
 
-    private HostsAdapter() {}
+    @Override
+    public boolean serves(ModelId model) {
+        return model.equals(new ModelId("hosts", "1.0.0"));
+    }
 
-    static AdapterServer start(AdapterSettings settings, SystemClient client) throws IOException {
-        var backend = new ObjectsBackend(
-                new HostsTranslation(), client, ObjectsSettings.defaults(), settings.folder(), Set.of());
-        return new AdapterServer(settings, AdapterModel.load(MODEL), backend).start();
+    @Override
+    public Backend start(AdapterContext context) throws IOException {
+        if (!context.options().isEmpty() || !context.settings().isEmpty()) {
+            throw new IllegalArgumentException("the adapter hosts has no options and no settings");
+        }
+        return new ObjectsBackend(new HostsTranslation(), new HostsClient(), ObjectsSettings.defaults(), context);
     }
 }

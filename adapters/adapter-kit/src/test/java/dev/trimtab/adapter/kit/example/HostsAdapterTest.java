@@ -32,10 +32,12 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class HostsAdapterTest {
+    private static final Path HOME = Path.of(System.getProperty("trimtab.home"));
     private static final URI SERVER = URI.create("http://names.example");
 
     @TempDir
@@ -118,19 +120,39 @@ class HostsAdapterTest {
     }
 
     @Test
-    void theHowToShowsThisCode() throws IOException {
-        String howTo = Files.readString(Path.of("../../docs/how-to/add-an-adapter.md"));
-        var code = new StringBuilder();
-        for (String file : new String[] {"HostsTranslation", "HostsClient", "HostsAdapter"}) {
-            code.append(Files.readString(
-                    Path.of("../../examples/adapter/src/main/java/com/example/hosts", file + ".java")));
-        }
+    void theReferenceShowsThisCode() throws IOException {
+        Path example = Path.of("adapters/adapter-kit/src/test/java/dev/trimtab/adapter/kit/example");
 
-        var blocks = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL).matcher(howTo);
-
-        assertThat(blocks.results().map(block -> block.group(1)))
+        assertThat(javaBlocks("docs/reference/adapter-kit.md"))
+                .filteredOn(block -> block.contains(" class "))
                 .hasSize(3)
-                .allSatisfy(block -> assertThat(code.toString()).contains(block));
+                .allSatisfy(block -> assertThat(sources(example)).contains(block));
+    }
+
+    @Test
+    void theHowToShowsTheCodeOfANewProject() throws IOException {
+        assertThat(javaBlocks("docs/how-to/add-an-adapter.md"))
+                .hasSize(2)
+                .allSatisfy(block ->
+                        assertThat(sources(Path.of("examples/adapter/src"))).contains(block));
+    }
+
+    private static List<String> javaBlocks(String page) throws IOException {
+        return Pattern.compile("```java\n(.*?)```", Pattern.DOTALL)
+                .matcher(Files.readString(HOME.resolve(page)))
+                .results()
+                .map(block -> block.group(1))
+                .toList();
+    }
+
+    private static String sources(Path below) throws IOException {
+        var code = new StringBuilder();
+        try (Stream<Path> files = Files.walk(HOME.resolve(below))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                code.append(Files.readString(file));
+            }
+        }
+        return code.toString();
     }
 
     /** Starts the adapter as the last call left it, and replaces the whole configuration. */
@@ -161,7 +183,7 @@ class HostsAdapterTest {
     }
 
     private void send(SystemClient client, SetRequest... requests) throws IOException {
-        try (AdapterServer adapter = HostsAdapter.start(AdapterSettings.of("127.0.0.1", 0, folder), client)) {
+        try (AdapterServer adapter = HostsProcess.start(AdapterSettings.of("127.0.0.1", 0, folder), client)) {
             ManagedChannel channel = NettyChannelBuilder.forAddress("127.0.0.1", adapter.port())
                     .usePlaintext()
                     .build();
@@ -188,7 +210,7 @@ class HostsAdapterTest {
             String path = exchange.getRequestURI().getPath();
             byte[] body = exchange.getRequestBody().readAllBytes();
             String record = switch (exchange.getRequestMethod()) {
-                case "PUT" -> {
+                case "PATCH" -> {
                     records.put(path, new String(body, StandardCharsets.UTF_8));
                     yield "{}";
                 }

@@ -16,7 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Speaks to a name server that has its records at {@code /records/NAME}. */
+/** Speaks to a name server that has its records at {@code /records/NAME}. PATCH creates a record, or changes its fields. */
 final class HostsClient implements SystemClient {
     private final JsonHttp http = new JsonHttp(HttpPatience.defaults(), Login.NONE);
 
@@ -27,7 +27,8 @@ final class HostsClient implements SystemClient {
 
     @Override
     public void put(WantedObject object, boolean isKnown) throws BackendException {
-        http.send("PUT", uri(object.key()), object.body()).orRefuse(object.key().toString());
+        http.send("PATCH", uri(object.key()), object.body())
+                .orRefuse(object.key().toString());
     }
 
     @Override
