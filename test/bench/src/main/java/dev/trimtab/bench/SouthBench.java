@@ -52,6 +52,9 @@ final class SouthBench {
         if (isAsked.test("south.adapter")) {
             new AdapterBench(folder.resolve("south.adapter")).run(show);
         }
+        if (isAsked.test(PythonAdapterBench.NAME)) {
+            new PythonAdapterBench(folder.resolve(PythonAdapterBench.NAME), TARGETS, 50).run(show);
+        }
     }
 
     /** From a client's request to the call of the backend: the commit and everything else is in it. */
