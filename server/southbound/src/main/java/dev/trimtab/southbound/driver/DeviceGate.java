@@ -114,7 +114,12 @@ record DeviceGate(DeliveryState state, Backend backend) {
     List<DestructiveEffect> of(DevicePlanner planner, TargetSnapshot before, TargetSnapshot after, Lineage lineage)
             throws BackendUnavailableException {
         List<Path> places = Difference.paths(before, after);
-        DeviceLosses losses = DeviceLosses.of(before, after, places);
+        // The device has not got the instances of services that are set aside.
+        TargetSnapshot had = state.sent()
+                .confirmed()
+                .filter(one -> one.model().equals(before.model()) && one.revision().equals(before.revision()))
+                .orElse(before);
+        DeviceLosses losses = DeviceLosses.of(had, after, places);
         if (losses.mayNeedConsent() && after.revision().compareTo(before.revision()) > 0) {
             var change = new TargetChange(
                     before.model().id(),
@@ -123,9 +128,11 @@ record DeviceGate(DeliveryState state, Backend backend) {
             try {
                 requireSession();
                 DeliveryPlan plan = new DevicePreview(planner, change.with(lineage), before).plan();
-                losses = DeviceLosses.of(before, plan.to(), removed(places, plan));
+                losses = DeviceLosses.of(had, plan.to(), removed(places, plan));
             } catch (BackendRefusedException | BackendUnavailableException e) {
-                if (lineage.isUndo()) {
+                // A read that succeeds a moment later must not be measured against a difference without a plan.
+                boolean needsRead = !state.policy().isExclusive() && DeviceLosses.isMost(losses.values(), 0, had.root());
+                if (lineage.isUndo() || (needsRead && e instanceof BackendUnavailableException)) {
                     throw new BackendUnavailableException(String.valueOf(e.getMessage()));
                 }
             }
