@@ -5,6 +5,7 @@ import dev.trimtab.adapter.kit.AdapterContext;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.Fence;
+import dev.trimtab.adapter.kit.Siblings;
 import dev.trimtab.adapter.kit.Storage;
 import dev.trimtab.connections.Credentials;
 import dev.trimtab.connections.proxy.Proxies;
@@ -34,6 +35,7 @@ public final class FakeContext implements AdapterContext {
     private final AtomicLong generation = new AtomicLong();
     private volatile boolean isLeader = true;
     private volatile Proxies proxies = Proxies.NONE;
+    private volatile Siblings siblings = new Siblings();
 
     /** A context with its cache in {@code folder/cache}, and the credentials NAME in {@code folder/credentials/NAME}. */
     public FakeContext(LoadedModel model, Path folder) {
@@ -54,6 +56,17 @@ public final class FakeContext implements AdapterContext {
     public FakeContext proxies(Proxies ofServer) {
         proxies = ofServer;
         return this;
+    }
+
+    /** Makes this the context of another instance of the same adapter, as for a second target. */
+    public FakeContext beside(FakeContext other) {
+        siblings = other.siblings;
+        return this;
+    }
+
+    @Override
+    public Siblings siblings() {
+        return siblings;
     }
 
     /** Forbids a host (with its port, if the address has one), a repository, or the name of credentials. */

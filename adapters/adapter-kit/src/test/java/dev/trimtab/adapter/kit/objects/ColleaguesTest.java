@@ -28,11 +28,12 @@ class ColleaguesTest {
     private static final ChangeInfo REPORT = new ChangeInfo(Optional.empty(), false, false, 0, Set.of(), true, false);
 
     private final Registry registry = new Registry();
+    private final FakeContext first;
     private final ObjectsBackend backend;
 
     ColleaguesTest(@TempDir Path folder) throws IOException, BackendException {
-        backend = new ObjectsBackend(
-                registry, registry, ObjectsSettings.defaults(), new FakeContext(ProvenanceTest.MODEL, folder));
+        first = new FakeContext(ProvenanceTest.MODEL, folder);
+        backend = new ObjectsBackend(registry, registry, ObjectsSettings.defaults(), first);
         apply(Map.of("a", 1, "b", 1));
     }
 
@@ -68,8 +69,32 @@ class ColleaguesTest {
     }
 
     @Test
-    void systemThatSomebodyHasEmptiedGetsOnlyTheNextChange() throws BackendException {
+    void systemThatLosesAllObjectsBetweenTwoPollsIsFilledAgain() {
+        Rounds.run(backend);
         registry.records.clear();
+
+        Rounds.run(backend);
+
+        assertThat(registry.records).isEqualTo(Map.of("a", 1, "b", 1));
+    }
+
+    @Test
+    void objectOfAnotherInstanceOfTheAdapterIsNotTakenOverEvenWithConsent(@TempDir Path folder) throws IOException {
+        var context = new FakeContext(ProvenanceTest.MODEL, folder).beside(first);
+        try (var second = new ObjectsBackend(registry, registry, ObjectsSettings.defaults(), context)) {
+            assertThatExceptionOfType(BackendRefusedException.class)
+                    .isThrownBy(() -> TakeOvers.apply(second, new TargetId("other"), Registry.configuration(Map.of("a", 2)), REPORT))
+                    .withMessageContaining("belongs to another target");
+        }
+
+        assertThat(registry.records).isEqualTo(Map.of("a", 1, "b", 1));
+    }
+
+    @Test
+    void systemThatSomebodyHasEmptiedGetsOnlyTheNextChange() throws BackendException {
+        registry.records.remove("a");
+        Rounds.run(backend);
+        registry.records.remove("b");
 
         apply(Map.of("a", 1, "b", 1, "c", 1));
 
