@@ -83,6 +83,9 @@ record Lookout(SharedClient client, Ledgers ledgers, Recognizer recognizer, Syst
                     Set<ObjectKey> found =
                             others.found(ledgers.of(target), endpoint, some).keySet();
                     some.forEach(object -> into.put(object.key(), found.contains(object.key())));
+                    if (!reader.deletesAdopted()) { // otherwise a lost ledger may yet turn out to have them
+                        found.forEach(ledgers::noteHeldBack);
+                    }
                 }
             }
         } catch (BackendException e) {

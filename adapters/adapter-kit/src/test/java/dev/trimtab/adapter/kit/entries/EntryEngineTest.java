@@ -10,6 +10,7 @@ import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.ChangeInfo;
 import dev.trimtab.adapter.kit.Configuration;
+import dev.trimtab.adapter.kit.DestructiveEffect;
 import dev.trimtab.adapter.kit.EffectAnalyzer;
 import dev.trimtab.adapter.kit.Remark;
 import dev.trimtab.model.TargetId;
@@ -250,6 +251,14 @@ class EntryEngineTest {
         shelf.apply("");
 
         assertThat(shelf.calls).containsExactly("write a");
+    }
+
+    @Test
+    void removalOfAnEntryThatTheServerHasHeldBackIsNoDeletion() {
+        shelf.plant(A);
+        assertThat(shelf.effects("", A)).extracting(DestructiveEffect::kind).containsExactly(DestructiveEffect.Kind.TAKE_OVER);
+
+        assertThat(shelf.effects(A, "")).isEmpty();
     }
 
     @Test
