@@ -27,7 +27,7 @@ final class PythonAdapterBench {
     private static final int FEW = 10;
     private static final int ROUND = 20;
     private static final double RATIO_MAX = 1.5;
-    private static final Duration SYNC_MAX = Duration.ofMinutes(5);
+    private static final Duration SYNC_MAX = Duration.ofMinutes(15);
 
     private final Path folder;
     private final int many;

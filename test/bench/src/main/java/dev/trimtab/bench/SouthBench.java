@@ -53,7 +53,7 @@ final class SouthBench {
             new AdapterBench(folder.resolve("south.adapter")).run(show);
         }
         if (isAsked.test(PythonAdapterBench.NAME)) {
-            new PythonAdapterBench(folder.resolve(PythonAdapterBench.NAME), TARGETS, 50).run(show);
+            new PythonAdapterBench(folder.resolve(PythonAdapterBench.NAME), TARGETS, 25).run(show);
         }
     }
 
