@@ -77,7 +77,7 @@ final class EntryObjects {
             }
         }
         values.add(special.appendTail(value).toString());
-        return values;
+        return List.copyOf(values);
     }
 
     static List<String> parents(Shape shape, ObjectKey key) {
