@@ -117,7 +117,8 @@ record DeviceGate(DeliveryState state, Backend backend) {
         // The device has not got the instances of services that are set aside.
         TargetSnapshot had = state.sent()
                 .confirmed()
-                .filter(one -> one.model().equals(before.model()) && one.revision().equals(before.revision()))
+                .filter(one ->
+                        one.model().equals(before.model()) && one.revision().equals(before.revision()))
                 .orElse(before);
         DeviceLosses losses = DeviceLosses.of(had, after, places);
         if (losses.mayNeedConsent() && after.revision().compareTo(before.revision()) > 0) {
@@ -131,7 +132,8 @@ record DeviceGate(DeliveryState state, Backend backend) {
                 losses = DeviceLosses.of(had, plan.to(), removed(places, plan));
             } catch (BackendRefusedException | BackendUnavailableException e) {
                 // A read that succeeds a moment later must not be measured against a difference without a plan.
-                boolean needsRead = !state.policy().isExclusive() && DeviceLosses.isMost(losses.values(), 0, had.root());
+                boolean needsRead =
+                        !state.policy().isExclusive() && DeviceLosses.isMost(losses.values(), 0, had.root());
                 if (lineage.isUndo() || (needsRead && e instanceof BackendUnavailableException)) {
                     throw new BackendUnavailableException(String.valueOf(e.getMessage()));
                 }

@@ -108,7 +108,7 @@ public record BackendDrift(Backends backends, ReadService reads) {
                             visible.isWhole() ? visible.view().snapshot().masked(one.reason()) : "",
                             Stream.concat(
                                             VisibleEdits.told(visible.model(), found.edits(), visibility).stream(),
-                                            found.unfit().stream().filter(edit -> isShown(visible, edit)))
+                                            found.unfit().stream().flatMap(edit -> told(visible, edit).stream()))
                                     .toList(),
                             found.count() > found.edits().size() + found.unfit().size(),
                             VisibleEdits.told(visible.model(), found.additions(), visibility),
@@ -119,11 +119,20 @@ public record BackendDrift(Backends backends, ReadService reads) {
                 .toList();
     }
 
-    /** Whether a user may see a difference. A value that does not fit the model can be neither filtered nor masked. */
+    /** A backend's words may name anybody's values. Whoever may read only the node still learns that it differs. */
+    private static Optional<Edit> told(VisibleTarget visible, Edit unfit) {
+        if (visible.isWhole()) {
+            return Optional.of(unfit).filter(edit -> isShown(visible, edit));
+        }
+        return Optional.<Edit>of(new Edit.Put(unfit.path(), "\"as configured\"", "\"something else\""))
+                .filter(edit -> visible.visibility().visible(edit.path())
+                        && !SecretForms.areIn(edit.path().toString()));
+    }
+
+    /** Whether a reader of the whole target may see a difference. A value that does not fit the model can be neither filtered nor masked. */
     private static boolean isShown(VisibleTarget visible, Edit unfit) {
         SchemaNode node = PathResolver.resolve(visible.model(), unfit.path()).schema();
-        return visible.isWhole()
-                && visible.visibility().visible(unfit.path())
+        return visible.visibility().visible(unfit.path())
                 && !SecretForms.areIn(unfit.toString())
                 && (!(node.hasSecrets() || node.hasContent()) || ReportedDrift.isDescription(unfit, node));
     }

@@ -256,7 +256,9 @@ class EntryEngineTest {
     @Test
     void removalOfAnEntryThatTheServerHasHeldBackIsNoDeletion() {
         shelf.plant(A);
-        assertThat(shelf.effects("", A)).extracting(DestructiveEffect::kind).containsExactly(DestructiveEffect.Kind.TAKE_OVER);
+        assertThat(shelf.effects("", A))
+                .extracting(DestructiveEffect::kind)
+                .containsExactly(DestructiveEffect.Kind.TAKE_OVER);
 
         assertThat(shelf.effects(A, "")).isEmpty();
     }

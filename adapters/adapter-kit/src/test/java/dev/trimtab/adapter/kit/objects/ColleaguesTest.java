@@ -83,7 +83,8 @@ class ColleaguesTest {
         var context = new FakeContext(ProvenanceTest.MODEL, folder).beside(first);
         try (var second = new ObjectsBackend(registry, registry, ObjectsSettings.defaults(), context)) {
             assertThatExceptionOfType(BackendRefusedException.class)
-                    .isThrownBy(() -> TakeOvers.apply(second, new TargetId("other"), Registry.configuration(Map.of("a", 2)), REPORT))
+                    .isThrownBy(() -> TakeOvers.apply(
+                            second, new TargetId("other"), Registry.configuration(Map.of("a", 2)), REPORT))
                     .withMessageContaining("belongs to another target");
         }
 
