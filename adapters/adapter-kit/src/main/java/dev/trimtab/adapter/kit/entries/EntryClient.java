@@ -79,8 +79,9 @@ final class EntryClient implements SystemClient {
         }
         try {
             system.shown(readable)
-                    .forEach((key, shown) -> held.put(
-                            key, writes.created(key).orElseGet(() -> respellings.asWritten(key, shown, isCorrecting))));
+                    .forEach((key, shown) -> held.put(key, respellings.asWritten(key, shown, isCorrecting)));
+            // A new entry counts before it is listed. Otherwise the ledger would forget it, and miss its deletion.
+            readable.forEach(key -> writes.created(key).ifPresent(body -> held.put(key, body)));
             states.follow(readable);
         } catch (BackendException e) {
             states.clear();

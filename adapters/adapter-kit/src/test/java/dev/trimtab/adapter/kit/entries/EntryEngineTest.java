@@ -73,6 +73,19 @@ class EntryEngineTest {
     }
 
     @Test
+    void comparisonDoesNotForgetAnEntryThatIsNotListedYet() throws Exception {
+        shelf.onWrite = (_, _) -> {};
+        assertUnfinished(A);
+
+        shelf.backend.prepareAutomaticCorrection(LAB);
+        assertUnfinished("");
+
+        shelf.plant(A);
+        shelf.apply("");
+        assertThat(shelf.calls).containsExactly("write a", "delete a");
+    }
+
+    @Test
     void entryThatIsListedLateInAnotherSpellingStaysTheAdaptersOwn() throws Exception {
         shelf.onWrite = (_, _) -> {};
         assertUnfinished(A);
