@@ -22,14 +22,7 @@ public record AlarmRights(Authorizer authorizer, Principal principal) {
     private static final int ENTRY_DEPTH = 4;
 
     /** The types whose text may quote any value of the target. */
-    private static final Set<String> QUOTING = Set.of(
-            "backend-refused",
-            "backend-unreachable",
-            "backend-exchanged",
-            "backend-not-verified",
-            "backend-unreadable",
-            "backend-not-saved",
-            "value-overwritten");
+    private static final Set<String> QUOTING = Set.of("backend-refused", "value-overwritten");
 
     private static final List<Set<String>> WAY = List.of(
             Set.of("system"),

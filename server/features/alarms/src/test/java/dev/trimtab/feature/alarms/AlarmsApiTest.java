@@ -55,7 +55,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Rights, settings and the server's own alarms, on a server in memory. */
 class AlarmsApiTest {
@@ -196,20 +195,22 @@ class AlarmsApiTest {
                 .containsExactly("denied", "denied", "done");
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void whatABackendSaysIsForReadersOfTheWholeTarget(boolean isRefusal) {
-        AlarmType type = isRefusal ? AlarmType.BACKEND_REFUSED : AlarmType.BACKEND_UNREACHABLE;
-        found.add(
-                new Finding(type.at(Resource.parse("acme:/"), "core"), Severity.MAJOR, "oslo's rate 4711 is refused"));
-        String url = alarm("type", type.name()).path("url").asText();
+    @Test
+    void whatABackendSaysIsForReadersOfTheWholeTarget() {
+        found.add(new Finding(
+                AlarmType.BACKEND_REFUSED.at(Resource.parse("acme:/"), "core"),
+                Severity.MAJOR,
+                "oslo's rate 4711 is refused"));
+        String url = alarm("type", "backend-refused").path("url").asText();
         await().untilAsserted(() -> assertThat(rest.get(url).text()).contains("4711"));
 
         assertThat(rest.get(ALARMS).text()).contains("4711");
         assertThat(as("berliner", "GET", ALARMS, "").text())
-                .contains(type.name())
+                .contains("backend-refused")
                 .doesNotContain("4711");
-        assertThat(as("berliner", "GET", url, "").text()).contains(type.name()).doesNotContain("4711");
+        assertThat(as("berliner", "GET", url, "").text())
+                .contains("backend-refused")
+                .doesNotContain("4711");
     }
 
     @Test
