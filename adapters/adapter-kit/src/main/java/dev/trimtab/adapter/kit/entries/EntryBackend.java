@@ -142,8 +142,19 @@ record EntryBackend(EntryEngine engine, EntryModel model, Runnable onClose) impl
 
     @Override
     public List<Remark> remarks(TargetId target) {
-        return Stream.concat(engine.objects.remarks(target).stream(), engine.unsent(target).stream())
+        return Stream.concat(
+                        engine.objects.remarks(target).stream().map(EntryBackend::atItsNode),
+                        engine.unsent(target).stream())
                 .toList();
+    }
+
+    /** A refusal names its entry, which a remark at that entry need not repeat. */
+    private static Remark atItsNode(Remark remark) {
+        String name = remark.path() + ": ";
+        return remark.message().startsWith(name)
+                ? Remark.refused(
+                        remark.path(), remark.reason(), remark.message().substring(name.length()))
+                : remark;
     }
 
     @Override

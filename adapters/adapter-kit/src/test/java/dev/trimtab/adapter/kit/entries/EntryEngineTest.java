@@ -179,6 +179,7 @@ class EntryEngineTest {
         }
 
         assertThat(shelf.calls).containsExactly("write b", "write a", "write b", "write c", "write b");
+        assertThat(shelf.backend.remarks(LAB)).extracting(Remark::message).containsExactly("locked");
     }
 
     @Test
