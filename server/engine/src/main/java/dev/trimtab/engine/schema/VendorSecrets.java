@@ -30,9 +30,9 @@ public record VendorSecrets(String prefix, String types, String leaves, String k
         return ending(harmless);
     }
 
-    /** Whether a pattern matches a leaf at or below a node. */
-    public boolean matchesAny(SchemaNode root) {
-        return has(root, adds().or(clears()));
+    /** Whether it names further secrets, and none of them is at or below a node. A release that lacks a harmless leaf loses nothing. */
+    public boolean missesAll(SchemaNode root) {
+        return !(types + leaves + keys).isEmpty() && !has(root, adds());
     }
 
     private static boolean has(SchemaNode node, Predicate<SchemaNode> isWanted) {
