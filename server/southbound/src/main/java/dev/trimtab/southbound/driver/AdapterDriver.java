@@ -236,7 +236,7 @@ final class AdapterDriver implements Driver, AutoCloseable {
     @Override
     public Attempt plan(Command.MakePlan command) throws BackendRefusedException, BackendUnavailableException {
         Goal goal = command.goal();
-        List<String> takesOver = consent.require(goal, () -> sendSuspensions(goal));
+        List<String> takesOver = consent.require(goal, gate.released(goal), () -> sendSuspensions(goal));
         if (goal.known().hasRefused()) {
             var _ = sendSuspensions(goal);
         }

@@ -18,6 +18,7 @@ import dev.trimtab.southbound.records.LoggedChange;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -85,11 +86,7 @@ final class ConfirmationGate {
      * which objects to release, and which to delete.
      */
     Optional<Revision> cut(Goal goal) {
-        Revision from = context.sent().confirmed().map(TargetSnapshot::revision).orElse(Revision.NONE);
-        List<LoggedChange> changes =
-                marks.hasUndo(goal.to().target(), from, goal.to().revision())
-                        ? untried(goal.changes(context))
-                        : List.of();
+        List<LoggedChange> changes = untried(withUndo(goal));
         return IntStream.range(1, changes.size())
                 .filter(i -> onlyReleases(changes.get(i).lineage())
                         != onlyReleases(changes.getFirst().lineage()))
@@ -106,6 +103,24 @@ final class ConfirmationGate {
                 && change.isImportAt(context.id().name())
                 && backend.inspection().isPresent()
                 && context.connection().drift().policy() != ConnectionSettings.Drift.Policy.ADOPT;
+    }
+
+    /** Returns the nodes that a goal takes out by undoing imports. Their objects stay at their systems. */
+    Set<Path> released(Goal goal) {
+        List<LoggedChange> changes = untried(withUndo(goal));
+        return undoImports(changes)
+                ? changes.stream()
+                        .flatMap(one -> one.edits().stream())
+                        .filter(Edit.Delete.class::isInstance)
+                        .map(Edit::path)
+                        .collect(Collectors.toSet())
+                : Set.of();
+    }
+
+    /** Returns the changes of a goal if one of them is an undo, and otherwise none. */
+    private List<LoggedChange> withUndo(Goal goal) {
+        Revision from = context.sent().confirmed().map(TargetSnapshot::revision).orElse(Revision.NONE);
+        return marks.hasUndo(goal.to().target(), from, goal.to().revision()) ? goal.changes(context) : List.of();
     }
 
     /** Returns the paths that other transactions than the undos have deleted. */

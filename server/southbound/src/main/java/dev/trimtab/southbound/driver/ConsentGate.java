@@ -9,6 +9,7 @@ import dev.trimtab.core.command.NamedObjects;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.Advice;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendRefusedException;
@@ -47,15 +48,19 @@ final class ConsentGate {
         this.backend = backend;
     }
 
-    /** Returns the objects that a goal may take over. It refuses a goal with an effect that nobody has allowed, and sends only its suspensions. */
-    List<String> require(Goal goal, BooleanSupplier sendsSuspensions)
+    /**
+     * Returns the objects that a goal may take over. It refuses a goal with an effect that nobody has allowed, and sends only its suspensions.
+     *
+     * @param released the nodes whose objects the adapter is told to leave at their systems
+     */
+    List<String> require(Goal goal, Set<Path> released, BooleanSupplier sendsSuspensions)
             throws BackendRefusedException, BackendUnavailableException {
         if (!backend.features().hasEffects()) {
             return List.of();
         }
         TargetSnapshot next = goal.to();
         boolean isAccepted = context.records().consents().all().stream().anyMatch(LaterConsents.Bound::isAcceptance);
-        Verdict verdict = judge(next, goal.changes(context), isAccepted);
+        Verdict verdict = judge(next, goal.changes(context), released, isAccepted);
         if (verdict.lacking().isEmpty()) {
             return verdict.takesOver();
         }
@@ -92,7 +97,7 @@ final class ConsentGate {
     List<DestructiveEffect> lacking(TargetSnapshot next) throws BackendRefusedException, BackendUnavailableException {
         List<LoggedChange> changes =
                 context.log().between(context.sent().confirmed().map(TargetSnapshot::revision), next, Map.of());
-        return backend.features().hasEffects() ? judge(next, changes, true).lacking() : List.of();
+        return backend.features().hasEffects() ? judge(next, changes, Set.of(), true).lacking() : List.of();
     }
 
     /** Stores that a person has accepted some effects of a configuration. */
@@ -103,7 +108,7 @@ final class ConsentGate {
                         present.transaction(), true, NamedObjects.of(Consent.to(effects), effects)));
     }
 
-    private Verdict judge(TargetSnapshot next, List<LoggedChange> changes, boolean isCorrection)
+    private Verdict judge(TargetSnapshot next, List<LoggedChange> changes, Set<Path> released, boolean isCorrection)
             throws BackendRefusedException, BackendUnavailableException {
         var consents = new WaitingConsents(context, backend, next, changes);
         if (!isCorrection && isDecided(consents)) {
@@ -115,7 +120,9 @@ final class ConsentGate {
                         .filter(one -> !one.lineage().isUndo())
                         .flatMap(one -> one.edits().stream())
                         .noneMatch(Edit.Delete.class::isInstance);
-        List<DestructiveEffect> all = effects(consents, sparesAdopted, isCorrection);
+        List<DestructiveEffect> all = effects(consents, sparesAdopted, isCorrection).stream()
+                .filter(one -> !(WaitingConsents.REMOVALS.allows(one.kind()) && Nodes.isWithin(one.path(), released)))
+                .toList();
         NamedObjects named = consents.stored();
         List<DestructiveEffect> open = unnamed(all, named);
         if (!open.isEmpty()) {

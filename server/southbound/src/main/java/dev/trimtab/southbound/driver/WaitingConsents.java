@@ -35,7 +35,7 @@ record WaitingConsents(BackendContext context, Backend backend, TargetSnapshot n
     private static final int EXAMINED_MAX = 100;
 
     private static final Consent ALL = Consent.of(Kind.values());
-    private static final Consent REMOVALS = Consent.of(Kind.DELETE, Kind.UNINSTALL);
+    static final Consent REMOVALS = Consent.of(Kind.DELETE, Kind.UNINSTALL);
     private static final Consent TAKE_OVER = Consent.of(Kind.TAKE_OVER);
 
     /** Returns the objects that are stored. An undo withdraws the consent of its change. */
