@@ -4,7 +4,7 @@ import sys
 from datetime import UTC, datetime, timedelta
 from unittest import TestCase
 
-from trimtab import Change, Status, Trimtab, Verdict, VerdictStatus
+from trimtab import Change, RefusedError, Status, Trimtab, Verdict, VerdictStatus
 
 UPLINK = "/port[name=up]"
 client = Trimtab.from_environment()
@@ -48,7 +48,8 @@ def start_at(router: str) -> None:
 
 def import_first(router: str) -> None:
     change = Change(router).delete("/port[name=foreign]")
-    assert client.commit(change).status is Status.UNCHANGED
+    with TestCase().assertRaisesRegex(RefusedError, "is on the device, and not in the configuration"):
+        client.commit(change)
     assert client.commit(change.import_first(), wait=300).status is Status.APPLIED
 
 

@@ -33,7 +33,7 @@ public final class MistakeJson {
                 .sorted(Comparator.comparingInt(one -> one.operationOr(Integer.MAX_VALUE)))
                 .toList();
         Problem problem = refused.offer().isPresent() && all.isEmpty()
-                ? Problem.of(409, "conflict", "The device has more than the configuration", "")
+                ? Problem.of(409, "failed-precondition", "The device has more than the configuration", "")
                 : Problems.of(refused.failure()).with("violations", all);
         return refused.offer().map(offer -> offering(offer, problem)).orElseGet(() -> new ProblemException(problem));
     }
