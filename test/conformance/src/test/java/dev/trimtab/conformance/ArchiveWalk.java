@@ -174,7 +174,8 @@ final class ArchiveWalk {
         assertThat(onDevice()).as("%s after %s", made, steps).isEqualTo(moment.configuration());
         if (random.nextInt(3) == 0) {
             steps.add("undo");
-            ok(clients.rest("POST", "/api/v1/transactions/" + made.path("transaction") + "/rollback", "", "wait=60"));
+            String undo = "/api/v1/transactions/" + made.path("transaction") + "/rollback?allow-effects=delete";
+            ok(clients.rest("POST", undo, "", "wait=60"));
             assertThat(onDevice()).as("after %s", steps).isEqualTo(before);
         }
     }

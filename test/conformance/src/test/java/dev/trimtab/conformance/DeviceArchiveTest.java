@@ -242,7 +242,9 @@ class DeviceArchiveTest {
         run("go-back", target, "--at", friday, "--yes", "--allow-effects=delete,resume", "--wait", "60");
         assertThat(onDevice(target)).contains("noc", "permit", "deny-all").doesNotContain("new");
 
-        run("undo", Long.toString(lastTransaction()), "--wait", "60");
+        String restore = Long.toString(lastTransaction());
+        assertThat(trimtab.run("undo", restore).text()).contains("deletes the account /users/user[name=noc]");
+        run("undo", restore, "--allow-effects=delete", "--wait", "60");
         assertThat(onDevice(target)).contains("new", "deny-all").doesNotContain("noc", "permit");
     }
 

@@ -288,7 +288,10 @@ class FirstExercisesTest {
             }
             assertThat(refusal(name, lines.getLast().substring("wrong: ".length())))
                     .contains("violations");
-            transactions.reversed().forEach(one -> ok("POST", "/api/v1/transactions/" + one + "/rollback", ""));
+            // The device has little besides the exercises, so an undo may delete most of it.
+            transactions
+                    .reversed()
+                    .forEach(one -> ok("POST", "/api/v1/transactions/" + one + "/rollback?allow-effects=delete", ""));
             assertThat(JSON.readTree(inside.configuration(name).orElseThrow())).isEqualTo(JSON.readTree(before));
         }
         if (name.equals("eos")) {

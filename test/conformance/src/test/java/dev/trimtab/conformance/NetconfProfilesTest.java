@@ -248,7 +248,7 @@ class NetconfProfilesTest {
         target = RouterTarget.add(clients, device.credentials(device.port()), device.port(), "");
 
         target.apply("PUT", "/configuration", "{'host-name':'a','user':[{'name':'u'}]}");
-        target.apply("DELETE", "/configuration/user/u", "");
+        target.apply("DELETE", "/configuration/user/u?allow-effects=delete", "");
 
         assertThat(device.read("running", "//*[not(*)]")).containsExactly("23.2", "a");
         assertThat(drift().findValuesAsText("path")).isEmpty();
@@ -324,7 +324,7 @@ class NetconfProfilesTest {
         start(Vendor.STANDARD, settings, habit);
 
         target.apply("PUT", "", "{'configuration':{'location':'Zürich','user':[{'name':'u'}]},'clock':{'zone':'UTC'}}");
-        target.apply("PUT", "", "{'configuration':{'location':'Zürich'}}");
+        target.apply("PUT", "?allow-effects=delete", "{'configuration':{'location':'Zürich'}}");
 
         assertThat(device.read("running", "//*[not(*)]")).containsExactly("Zürich");
         assertThat(drift().findValuesAsText("path")).isEmpty();

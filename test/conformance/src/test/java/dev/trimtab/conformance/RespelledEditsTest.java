@@ -268,7 +268,8 @@ class RespelledEditsTest {
 
         undo(applied("replace", VLANS, "'value': [50]"));
         assertThat(drift()).isEmpty();
-        undo(applied("delete", "/interfaces", "'import': false"));
+        String deletion = body(operation("delete", "/interfaces", "'import': false"));
+        undo(requireApplied(send("POST", TRANSACTIONS + "?allow-effects=overwrite", deletion)));
         assertThat(drift()).isEmpty();
 
         correct();

@@ -52,7 +52,7 @@ class TesttoolTest {
             relay.cut();
             target.apply(
                     "PUT",
-                    "",
+                    "?allow-effects=delete",
                     "{'configuration':{'location':'<roof>','user':[{'name':'u','uid':7}]},'clock':{'zone':'CET'}}");
 
             RouterTarget reader = RouterTarget.add(clients, credentials(clients, port), port, "");
@@ -70,7 +70,7 @@ class TesttoolTest {
             try (var wiper = RouterTarget.add(clients, credentials(clients, port), port, ",'exclusive':true")) {
                 wiper.apply("PUT", "/clock", "{'zone':'CET'}");
             }
-            JsonNode removal = target.send("PUT", target.url("/configuration"), "{'location':'<roof>'}");
+            JsonNode removal = target.send("PUT", target.url("/configuration?allow-effects=delete"), "{'location':'<roof>'}");
             target.awaitWords("/api/v1/transactions/" + removal.path("transaction"), "not-verified");
             assertThat(reader.send("GET", reader.entry() + "/import", "").toString())
                     .doesNotContain("user");
