@@ -10,6 +10,7 @@ import dev.trimtab.proto.gnmi.SetRequest;
 import dev.trimtab.proto.v1.ChangeMarks;
 import dev.trimtab.proto.v1.EffectsRequest;
 import dev.trimtab.proto.v1.Reminder;
+import io.grpc.Context;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -111,6 +112,10 @@ final class AdapterTarget {
         try {
             if (isReleased) {
                 throw new BackendUnavailableException("target " + id + " has just been released");
+            }
+            if (Context.current().isCancelled()) {
+                // Its repetition waits already. Behind a slow system, such Sets would pile up faster than they end.
+                throw BackendUnavailableException.unfinished("the client has given the Set up");
             }
             if (claimed != null) {
                 fence(claimed);

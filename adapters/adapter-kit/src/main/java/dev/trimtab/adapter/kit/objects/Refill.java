@@ -27,17 +27,18 @@ final class Refill {
      * What the last look has found.
      *
      * @param signs how many the system showed of the target, as {@link #signs} counts them
+     * @param objects how many it had accepted by then, if each is a sign
      * @param wasAway whether it has given no answer at all since. An error that it answers is no sign of a restart
      */
-    private record Sight(int signs, Optional<String> run, boolean wasAway) {
-        static final Sight FIRST = new Sight(1, Optional.empty(), false);
+    private record Sight(int signs, int objects, Optional<String> run, boolean wasAway) {
+        static final Sight FIRST = new Sight(1, 0, Optional.empty(), false);
 
         /** The system will have every kind that it accepts until the next look. */
-        static final Sight NOTHING_SENT = new Sight(Integer.MAX_VALUE, Optional.empty(), false);
+        static final Sight NOTHING_SENT = new Sight(Integer.MAX_VALUE, 0, Optional.empty(), false);
 
         /** Whether a restart explains that nothing is left. People delete one thing after the other. */
-        boolean meansRestart(int signsSent, Optional<String> now) {
-            int lost = Math.min(signs, signsSent);
+        boolean meansRestart(int signsSent, int objectsNow, Optional<String> now) {
+            long lost = Math.min((long) signs + Math.max(0, objectsNow - objects), signsSent);
             boolean isNewRun = run.isPresent() && now.isPresent() && !run.equals(now);
             return lost > 1 || (lost == 1 && (wasAway || isNewRun));
         }
@@ -74,14 +75,15 @@ final class Refill {
             for (List<ObjectKey> ofKind : keys.values()) {
                 signs += signs(target, ofKind);
             }
-            if (signs == 0 && last.meansRestart(countsKinds() ? keys.size() : all.size(), run)) {
+            int objects = countsKinds() ? 0 : accepted(target, all);
+            if (signs == 0 && last.meansRestart(countsKinds() ? keys.size() : objects, objects, run)) {
                 recognizer.verify(target, system, List.of());
                 markIfEmpty(target, all);
             }
-            sights.put(target, new Sight(signs, run, false));
+            sights.put(target, new Sight(signs, objects, run, false));
         } catch (BackendException e) {
             if (e instanceof BackendUnavailableException unavailable && unavailable.isSilence()) {
-                sights.put(target, new Sight(last.signs(), last.run(), true));
+                sights.put(target, new Sight(last.signs(), last.objects(), last.run(), true));
             }
         }
     }
@@ -89,6 +91,16 @@ final class Refill {
     /** Trimtab's own adapters have several kinds, and people delete all objects of one at once. Another system may have only one kind. */
     private boolean countsKinds() {
         return client.decidesTakeOvers();
+    }
+
+    /** Counts the objects that the system has accepted. What cannot be deleted, such as an order, is no object of its own there. */
+    private int accepted(TargetId target, List<ObjectKey> keys) {
+        SystemClient own = client.forTarget(target);
+        Ledger ledger = ledgers.of(target);
+        return (int) keys.stream()
+                .filter(key ->
+                        own.canDelete(key.kind()) && ledger.settledBody(key).isPresent())
+                .count();
     }
 
     /** Returns how many signs of life the objects of one kind give: one for the kind, or one for each object of a sample. */

@@ -165,7 +165,7 @@ class EntryEngineTest {
         assertThat(shelf.drift(locked)).isEmpty();
         assertThat(shelf.backend.remarks(LAB)).isEmpty();
 
-        shelf.boxes.get("a").put("password", "theirs");
+        shelf.box("a").put("password", "theirs");
         shelf.check();
         shelf.check();
 
@@ -335,7 +335,7 @@ class EntryEngineTest {
                 .isInstanceOf(BackendRefusedException.class);
 
         assertThat(items).containsOnlyKeys("a/b");
-        assertThat(shelf.boxes.get("a/b").has("item")).isFalse();
+        assertThat(shelf.box("a/b").has("item")).isFalse();
         assertThat(shelf.effects(own, "")).hasSize(2);
         shelf.apply("");
         assertThat(items).isEmpty();
@@ -407,6 +407,31 @@ class EntryEngineTest {
     }
 
     @Test
+    void systemThatIsEmptiedRightAfterItsSecondEntryIsFilledAgain() throws Exception {
+        shelf.report(A);
+        shelf.report(A + "," + B);
+        shelf.boxes.clear();
+
+        shelf.check();
+
+        assertThat(shelf.boxes).containsOnlyKeys("a", "b");
+    }
+
+    @Test
+    void onlyEntryOfAnOrderedListStaysDeletedAfterARestart() throws Exception {
+        Entries ordered = shelf.boxes().withOrder((_, _) -> {});
+        shelf.start(ordered);
+        shelf.report(A);
+        shelf.boxes.clear();
+
+        shelf.start(ordered);
+        shelf.report(A);
+        shelf.check();
+
+        assertThat(shelf.boxes).isEmpty();
+    }
+
+    @Test
     void stateIsKeptApartAndNumbersMayBeText() throws Exception {
         shelf.onWrite = (_, box) -> shelf.boxes.put("a", box.put("size", "1").put("used", "77"));
         shelf.backend.apply(LAB, shelf.configuration("{'shelf:label':'x','shelf:box':[" + A + "]}"));
@@ -423,7 +448,7 @@ class EntryEngineTest {
     @Test
     void readWithoutAKeyIsNeverTakenForAnEmptyList() throws Exception {
         shelf.apply(A);
-        shelf.boxes.get("a").remove("name");
+        shelf.box("a").remove("name");
 
         assertThatThrownBy(() -> shelf.apply(""))
                 .isInstanceOf(BackendUnavailableException.class)

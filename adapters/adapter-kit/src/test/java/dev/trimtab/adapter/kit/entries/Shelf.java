@@ -23,6 +23,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -127,6 +128,10 @@ final class Shelf implements AutoCloseable {
 
     void report(String boxes) throws BackendException {
         backend.apply(LAB, of(boxes), new ChangeInfo(Optional.empty(), false, false, 0, Set.of(), true, false));
+    }
+
+    ObjectNode box(String name) {
+        return Objects.requireNonNull(boxes.get(name));
     }
 
     void plant(String box) {

@@ -30,7 +30,6 @@ import dev.trimtab.core.target.Models;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.schema.LoadedModel;
-import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.TargetId;
 import java.io.IOException;
@@ -70,8 +69,7 @@ public final class AdapterHost implements AutoCloseable {
             .softValues()
             .build(CacheLoader.from(model -> model.shareMarks(AdapterModel.load(model.description()))));
 
-    private static final Supplier<LoadedModel> NO_MODEL = Suppliers.memoize(
-            () -> AdapterModel.load(new ModelDescription(new ModelId("none", "1.0.0"), "", List.of())));
+    private static final Supplier<LoadedModel> NO_MODEL = Suppliers.memoize(AdapterModel::empty);
 
     private final Adapters adapters;
     private final AdapterConfig config;
