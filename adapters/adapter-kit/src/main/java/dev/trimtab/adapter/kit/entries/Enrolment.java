@@ -108,7 +108,7 @@ public record Enrolment(EntryEngine engine, RemoteSystem remote, TargetId target
                 new Ownership(original.isPresent() ? Provenance.ADOPTED : Provenance.CREATED, original));
     }
 
-    /** Another system may answer at the new address. So only the entries count that it shows as they were written. */
+    /** Another system may answer at the new address. It has to show some entry as it was written, and those that differ are never deleted. */
     private List<Inherited> stillShown(EntryClient client, List<Inherited> objects) throws BackendException {
         TargetSystem system = client.system;
         Map<ObjectKey, Inherited> moved = new LinkedHashMap<>();
@@ -127,10 +127,20 @@ public record Enrolment(EntryEngine engine, RemoteSystem remote, TargetId target
             }
         }
         Map<ObjectKey, JsonNode> shown = system.shown(moved.keySet());
-        return moved.values().stream()
-                .filter(one -> shown.containsKey(one.object().key())
-                        && client.isHeld(
-                                one.object().body(), shown.get(one.object().key())))
-                .toList();
+        List<Inherited> kept = new ArrayList<>();
+        boolean isRecognised = false;
+        for (Inherited one : moved.values()) {
+            JsonNode body = one.object().body();
+            JsonNode found = shown.get(one.object().key());
+            if (found != null && client.isHeld(body, found)) {
+                isRecognised = true;
+                kept.add(
+                        new Inherited(one.object(), one.isSure() && !client.hidesValues(body, found), one.ownership()));
+            } else if (found != null) {
+                kept.add(
+                        new Inherited(one.object(), one.isSure(), new Ownership(Provenance.ADOPTED, Optional.empty())));
+            }
+        }
+        return isRecognised ? kept : List.of();
     }
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.google.common.collect.Collections2;
 import com.google.common.collect.Sets;
 import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.Remark;
 import dev.trimtab.adapter.kit.SystemAlarm;
@@ -23,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -105,7 +107,40 @@ final class EntryClient implements SystemClient {
 
     @Override
     public Map<ObjectKey, JsonNode> find(URI endpoint, List<WantedObject> objects) throws BackendException {
-        return probe(endpoint, objects.stream().map(WantedObject::key).toList());
+        Map<ObjectKey, JsonNode> found =
+                probe(endpoint, objects.stream().map(WantedObject::key).toList());
+        Set<Readings.Place> asked = new HashSet<>();
+        for (WantedObject object : objects) {
+            Shape shape = system.shape(object.key());
+            List<String> parents = EntryObjects.parents(shape, object.key());
+            if (canDelete(object.key().kind())
+                    && !found.containsKey(object.key())
+                    && asked.add(new Readings.Place(shape.list(), parents))) {
+                new NewEntries(system, context).awaitCredibleList(shape, parents);
+            }
+        }
+        return found;
+    }
+
+    /** Names the new entries that would be refused, and leaves the rest of a preview to the kit. */
+    @Override
+    public Optional<String> preview(URI endpoint, List<WantedObject> puts, List<ObjectKey> deletes)
+            throws BackendException {
+        check(endpoint, puts, deletes);
+        for (WantedObject object : puts) {
+            ObjectKey key = object.key();
+            if (canDelete(key.kind()) && !system.owns(key)) {
+                if (context.owner(key).isPresent()) {
+                    throw new BackendRefusedException(key + " belongs to another target");
+                }
+                if (system.entries(List.of(key)).isEmpty()) {
+                    new NewEntries(system, context)
+                            .requireOwnName(
+                                    system.shape(key), key, object.origin().toString());
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     /** Reads all that a change touches at once, so that many entries cost one read of their list. */
@@ -126,6 +161,14 @@ final class EntryClient implements SystemClient {
     public boolean isHeld(JsonNode sent, JsonNode held) {
         Shape shape = system.shape(EntryObjects.kind(sent));
         return shape == null || EntryObjects.deviations(shape, sent, held).isEmpty();
+    }
+
+    @Override
+    public boolean hidesValues(JsonNode sent, JsonNode held) {
+        Shape shape = system.shape(EntryObjects.kind(sent));
+        return shape != null
+                && EntryValues.deviations(shape.schema(), EntryObjects.expected(sent), held, true).stream()
+                        .anyMatch(one -> one.found() == null && one.schema().isSecret());
     }
 
     @Override

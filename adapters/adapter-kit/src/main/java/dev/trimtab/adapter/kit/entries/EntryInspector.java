@@ -80,6 +80,12 @@ record EntryInspector(EntryEngine engine, EntryModel model) implements Inspector
             } else {
                 deviations.forEach(one -> differences.add(difference(node, one)));
             }
+            boolean isFromBackup =
+                    engine.context().hasWritten(target, object.key()) && !client.system.owns(object.key());
+            if (isFromBackup && client.hidesValues(object.body(), found)) {
+                differences.add(
+                        words(node, "a secret that cannot be read, and may be newer than the backup", "as configured"));
+            }
         }
         return differences;
     }

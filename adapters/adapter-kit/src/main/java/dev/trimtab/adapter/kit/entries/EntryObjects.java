@@ -10,6 +10,7 @@ import dev.trimtab.adapter.kit.entries.EntryModel.Shape;
 import dev.trimtab.adapter.kit.entries.EntryValues.Deviation;
 import dev.trimtab.adapter.kit.objects.ObjectKey;
 import dev.trimtab.adapter.kit.objects.ObjectKind;
+import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.net.URI;
@@ -116,6 +117,31 @@ final class EntryObjects {
     /** What the system should show for a body. */
     static JsonNode expected(JsonNode body) {
         return body.has(NORMALIZED) ? body.path(NORMALIZED) : body;
+    }
+
+    /** Returns a body that keeps what others have made of the members that a change does not touch. A write always has the whole entry. */
+    static JsonNode keepingDrift(Shape shape, JsonNode accepted, ObjectNode body, JsonNode shown) {
+        ObjectNode kept = body.deepCopy();
+        entry(body).forEachEntry((name, value) -> {
+            SchemaNode node = shape.schema().child(name);
+            JsonNode found = shown.path(name);
+            if (node != null
+                    && !node.hasSecrets()
+                    && value.equals(accepted.path(name))
+                    && !(found.isMissingNode() && node.mandatory())
+                    && !EntryValues.deviations(
+                                    shape.schema(),
+                                    JSON.createObjectNode()
+                                            .set(name, expected(body).path(name)),
+                                    shown,
+                                    false)
+                            .isEmpty()) {
+                for (ObjectNode form : List.of(kept, (ObjectNode) expected(kept))) {
+                    var _ = found.isMissingNode() ? form.remove(name) : form.replace(name, found);
+                }
+            }
+        });
+        return kept;
     }
 
     /** Returns where a system does not show a body. An order counts only for the entries that the system has. */

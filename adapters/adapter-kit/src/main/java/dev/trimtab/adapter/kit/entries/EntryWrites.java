@@ -4,7 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.google.common.collect.Sets;
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
@@ -18,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -43,7 +45,11 @@ final class EntryWrites {
     private final Respellings respellings;
     private final Repairs repairs;
     private final InstantSource clock;
-    /** The requests since the last batch that has ended well. */
+    private final NewEntries newEntries;
+    /** The entries that the system would store under another name, with their refusal. They are not written again. */
+    private final Cache<ObjectKey, String> renamed =
+            CacheBuilder.newBuilder().maximumSize(1000).build();
+    /** The requests whose result has not been seen yet. */
     private final Map<ObjectKey, Sent> sent = new ConcurrentHashMap<>();
     /** The objects that have what the system accepted last, because it has refused the one write since then. */
     private final Set<ObjectKey> refused = ConcurrentHashMap.newKeySet();
@@ -52,10 +58,20 @@ final class EntryWrites {
      * A request that the system has accepted.
      *
      * @param body null for a deletion
+     * @param written the body with the values of others that the write has kept
      * @param before what the system showed before; null for nothing
      * @param isRepair whether the system had accepted the same body before
      */
-    private record Sent(@Nullable JsonNode body, @Nullable JsonNode before, Instant time, boolean isRepair) {}
+    private record Sent(
+            @Nullable JsonNode body,
+            @Nullable JsonNode written,
+            @Nullable JsonNode before,
+            Instant time,
+            boolean isRepair) {
+        Sent(@Nullable JsonNode body, @Nullable JsonNode before, Instant time, boolean isRepair) {
+            this(body, body, before, time, isRepair);
+        }
+    }
 
     EntryWrites(
             TargetSystem system, ClientContext context, Respellings respellings, Repairs repairs, InstantSource clock) {
@@ -64,6 +80,7 @@ final class EntryWrites {
         this.respellings = respellings;
         this.repairs = repairs;
         this.clock = clock;
+        this.newEntries = new NewEntries(system, context);
     }
 
     /** The body of an entry that the adapter has just created, and that it has not read back yet. */
@@ -87,11 +104,17 @@ final class EntryWrites {
     }
 
     private final class Run implements Batch {
+        /** The entries that this batch has yet to read back, and those whose result it has seen. */
         private final Set<ObjectKey> keys = new LinkedHashSet<>();
+
+        private final Set<ObjectKey> standing = new HashSet<>();
         /** The orders to bring about when the entries are there. */
         private final Map<ObjectKey, JsonNode> orders = new LinkedHashMap<>();
 
-        private boolean isCommitted;
+        /** Whether the last read-back came after the last request. */
+        private boolean isReadBack;
+
+        private boolean isDeleting;
 
         @Override
         public void put(WantedObject object, boolean isKnown) throws BackendException {
@@ -116,26 +139,30 @@ final class EntryWrites {
             if (accepted != null && EntryObjects.entry(accepted).equals(EntryObjects.entry(body))) {
                 return; // only the normaliser has changed
             }
-            if (!system.parent(shape, EntryObjects.parents(shape, key))
-                    .map(system::owns)
-                    .orElse(true)) {
-                throw new BackendRefusedException(
-                        system.name(key) + ": the entry around it is not this target's, or was refused");
-            }
+            requireParent(shape, key);
             JsonNode shown = system.shown(List.of(key)).get(key);
             Sent earlier = sent.get(key);
             if (earlier != null && body.equals(earlier.body())) {
-                requireListedInTime(key, earlier, shown);
+                if (shown == null && !earlier.isRepair()) {
+                    requireListing(shape, key, earlier);
+                }
             } else {
                 awaitListing(key, shown);
-                boolean isAgain = context.accepted(key).equals(Optional.of(body));
-                if (shown != null && earlier == null && hasAlready(shape, key, body, accepted, shown)) {
-                    sent.put(key, new Sent(body, shown, Instant.MIN, false));
+                Optional<JsonNode> settled = context.accepted(key);
+                if (shown == null && settled.isEmpty()) {
+                    requireName(shape, key);
+                }
+                JsonNode written = accepted == null || shown == null || context.correctsDrift(key)
+                        ? body
+                        : EntryObjects.keepingDrift(shape, accepted, body, respellings.asWritten(key, shown, false));
+                if (shown != null && earlier == null && hasAlready(shape, key, written, accepted, shown)) {
+                    sent.put(key, new Sent(body, written, shown, Instant.MIN, false));
                 } else {
-                    send(shape, key, body, accepted != null);
-                    sent.put(key, new Sent(body, shown, clock.instant(), isAgain));
+                    send(shape, key, written, accepted != null);
+                    sent.put(key, new Sent(body, written, shown, clock.instant(), settled.equals(Optional.of(body))));
                 }
             }
+            isReadBack = false;
             keys.add(key);
             if (shape.isOrdered() && requireNonNull(sent.get(key)).before() == null) {
                 ObjectKey order =
@@ -144,9 +171,55 @@ final class EntryWrites {
             }
         }
 
-        private void requireListedInTime(ObjectKey key, Sent earlier, @Nullable JsonNode shown)
-                throws BackendRefusedException {
-            if (shown == null && !earlier.isRepair() && isOverdue(earlier, LISTING)) {
+        /** A parent that was only written may be another entry than it seems. */
+        private void requireParent(Shape shape, ObjectKey key) throws BackendException {
+            ObjectKey parent =
+                    system.parent(shape, EntryObjects.parents(shape, key)).orElse(null);
+            if (parent == null) {
+                return;
+            }
+            if (!system.owns(parent)) {
+                throw new BackendRefusedException(
+                        system.name(key) + ": the entry around it is not this target's, or was refused");
+            }
+            if (created(parent).isPresent() && system.entries(List.of(parent)).isEmpty()) {
+                system.expire();
+                if (system.entries(List.of(parent)).isEmpty()) {
+                    throw notShownYet(parent);
+                }
+            }
+        }
+
+        private void requireName(Shape shape, ObjectKey key) throws BackendException {
+            String refusal = renamed.getIfPresent(key);
+            if (refusal != null) {
+                throw new BackendRefusedException(refusal);
+            }
+            newEntries.requireOwnName(shape, key, system.name(key));
+        }
+
+        /** A new entry is not listed. If it has appeared under a similar name, it is taken back, since no later read would find it. */
+        private void requireListing(Shape shape, ObjectKey key, Sent earlier) throws BackendException {
+            var _ = system.list(shape, EntryObjects.parents(shape, key));
+            JsonNode twin = newEntries
+                    .lookAlike(shape, key)
+                    .filter(entry -> earlier.before() == null
+                            && EntryObjects.deviations(
+                                            shape, requireNonNull(earlier.body()), system.configuration(shape, entry))
+                                    .isEmpty())
+                    .orElse(null);
+            if (twin != null) {
+                remove(shape, key, twin);
+                sent.remove(key);
+                String refusal = system.name(key) + ": the system stores this entry as '"
+                        + String.join(
+                                "/",
+                                EntryValues.element(shape.schema(), twin).keys().values())
+                        + "'. Use that spelling, or give the adapter a normaliser";
+                renamed.put(key, refusal);
+                throw new BackendRefusedException(refusal);
+            }
+            if (isOverdue(earlier, LISTING)) {
                 sent.remove(key);
                 throw new BackendRefusedException(system.name(key) + ": the system has accepted the entry, but has not"
                         + " listed it for two minutes. The adapter's read must return it with the same keys");
@@ -178,6 +251,7 @@ final class EntryWrites {
 
         private void send(Shape shape, ObjectKey key, JsonNode body, boolean wasSure) throws BackendException {
             boolean isSure = refused.remove(key) || wasSure;
+            isReadBack = false;
             try {
                 system.send(shape, key, call -> shape.functions().write.send(call, EntryObjects.entry(body)));
             } catch (BackendRefusedException e) {
@@ -191,6 +265,10 @@ final class EntryWrites {
         @Override
         public void delete(ObjectKey key) throws BackendException {
             system.requireConnection();
+            if (!isDeleting) {
+                isDeleting = true;
+                readBack(); // a new entry may be the replacement of one that goes
+            }
             Shape shape = system.shape(key);
             JsonNode entry = system.entries(List.of(key)).get(key);
             Sent earlier = sent.get(key);
@@ -205,10 +283,12 @@ final class EntryWrites {
                 throw new BackendRefusedException(system.name(key)
                         + ": the system has accepted the deletion, but still lists the entry after two minutes");
             }
+            isReadBack = false;
             keys.add(key);
         }
 
         private void remove(Shape shape, ObjectKey key, JsonNode entry) throws BackendException {
+            isReadBack = false;
             try {
                 system.send(shape, key, call -> shape.functions().delete.send(call, (ObjectNode) entry.deepCopy()));
             } catch (BackendRefusedException e) {
@@ -229,19 +309,26 @@ final class EntryWrites {
 
         @Override
         public void commit() throws BackendException {
-            Map<ObjectKey, JsonNode> shown = readBack(keys);
+            readBack();
             for (var order : orders.entrySet()) {
                 sort(order.getKey(), order.getValue());
             }
-            orders.keySet().retainAll(sent.keySet());
-            if (!orders.isEmpty()) {
-                shown.putAll(readBack(orders.keySet()));
-            }
-            for (ObjectKey key : Sets.union(keys, orders.keySet())) {
-                conclude(key, requireNonNull(sent.get(key)), shown.get(key));
-            }
+            orders.keySet().stream().filter(sent::containsKey).forEach(keys::add);
+            orders.clear();
+            readBack();
             sent.clear();
-            isCommitted = true;
+        }
+
+        @Override
+        public Set<ObjectKey> standing() {
+            if (!isReadBack) {
+                try {
+                    readBack();
+                } catch (BackendException _) {
+                    // What has not been seen does not stand.
+                }
+            }
+            return standing;
         }
 
         private void sort(ObjectKey key, JsonNode body) throws BackendException {
@@ -257,26 +344,45 @@ final class EntryWrites {
                         .flatMap(name -> Stream.ofNullable(own.get(name)))
                         .map(entry -> (ObjectNode) entry.deepCopy())
                         .toList();
+                isReadBack = false;
                 system.send(shape, key, call -> function.sort(call, entries));
-                boolean isRepair = keys.isEmpty() && context.accepted(key).equals(Optional.of(body));
+                boolean isRepair = keys.isEmpty()
+                        && standing.isEmpty()
+                        && context.accepted(key).equals(Optional.of(body));
                 sent.put(key, new Sent(body, shown, clock.instant(), isRepair));
             }
         }
 
-        /** Returns what the system shows, unless it may still be busy with one of the requests. */
-        private Map<ObjectKey, JsonNode> readBack(Set<ObjectKey> written) throws BackendException {
+        /** Concludes the requests whose result the system shows, and fails if it may still be busy with another one. */
+        private void readBack() throws BackendException {
+            if (keys.isEmpty()) {
+                return;
+            }
+            isReadBack = true;
             system.expire();
-            Map<ObjectKey, JsonNode> shown = system.shown(written);
-            for (ObjectKey key : written) {
-                if (!isOver(key, requireNonNull(sent.get(key)), shown.get(key))) {
-                    throw notShownYet(key);
+            Map<ObjectKey, JsonNode> shown = system.shown(keys);
+            ObjectKey waiting = null;
+            for (ObjectKey key : List.copyOf(keys)) {
+                Sent request = requireNonNull(sent.get(key));
+                if (!isOver(key, request, shown.get(key))) {
+                    waiting = waiting == null ? key : waiting;
+                } else if (orders.isEmpty()
+                        || request.before() != null
+                        || !system.shape(key).isOrdered()) {
+                    // A new entry of an ordered list is finished only when it is in its place.
+                    conclude(key, request, shown.get(key));
+                    sent.remove(key);
+                    keys.remove(key);
+                    standing.add(key);
                 }
             }
-            return shown;
+            if (waiting != null) {
+                throw notShownYet(waiting);
+            }
         }
 
         private boolean isOver(ObjectKey key, Sent request, @Nullable JsonNode shown) throws BackendException {
-            JsonNode body = request.body();
+            JsonNode body = request.written();
             if (body == null || shown == null) {
                 return body == null ? shown == null : request.isRepair() && isOverdue(request, UPDATE);
             }
@@ -298,7 +404,7 @@ final class EntryWrites {
         }
 
         private void conclude(ObjectKey key, Sent request, @Nullable JsonNode shown) throws BackendException {
-            JsonNode body = request.body();
+            JsonNode body = request.written();
             refused.remove(key);
             if (body == null) {
                 forget(key);
@@ -325,7 +431,7 @@ final class EntryWrites {
 
         @Override
         public void close() {
-            if (!isCommitted) {
+            if (!isReadBack) {
                 system.expire();
             }
         }

@@ -1,18 +1,25 @@
 package dev.trimtab.adapter.kit.entries;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.base.CharMatcher;
+import com.google.common.base.Suppliers;
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Multimaps;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.entries.EntryModel.Shape;
 import dev.trimtab.adapter.kit.objects.ObjectKey;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.TargetId;
+import java.text.Normalizer;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +33,38 @@ final class Readings {
     private final Map<Place, Slot> lists = new ConcurrentHashMap<>();
     private final Map<TargetId, Since> targets = new ConcurrentHashMap<>();
 
-    private record Place(EntryList list, List<String> parents) {}
+    record Place(EntryList list, List<String> parents) {}
+
+    /** The entries of one read by their identities, in the system's order. */
+    static final class Listing {
+        static final Listing NONE = new Listing(Map.of());
+
+        private final Map<List<String>, JsonNode> entries;
+        private final Supplier<ListMultimap<List<String>, List<String>>> byPlainName;
+
+        private Listing(Map<List<String>, JsonNode> entries) {
+            this.entries = entries;
+            this.byPlainName = Suppliers.memoize(() -> Multimaps.index(entries.keySet(), Listing::plain));
+        }
+
+        Map<List<String>, JsonNode> entries() {
+            return entries;
+        }
+
+        /** The identities that many systems would take for this one. */
+        List<List<String>> alike(List<String> identity) {
+            return byPlainName.get().get(plain(identity));
+        }
+
+        private static List<String> plain(List<String> identity) {
+            return identity.stream()
+                    .map(value -> Normalizer.normalize(value, Normalizer.Form.NFKC)
+                            .toLowerCase(Locale.ROOT)
+                            .strip())
+                    .map(CharMatcher.is('.')::trimTrailingFrom)
+                    .toList();
+        }
+    }
 
     /**
      * A target takes no read that began before this time.
@@ -41,7 +79,7 @@ final class Readings {
         private List<JsonNode> entries = List.of();
         private @Nullable BackendUnavailableException failure;
         /** The entries by their identities, for each version of the model. */
-        private final Map<SchemaNode, Map<List<String>, JsonNode>> indexes = new HashMap<>();
+        private final Map<SchemaNode, Listing> indexes = new HashMap<>();
     }
 
     /** From now on, a target gets only what is read after this call. */
@@ -56,13 +94,13 @@ final class Readings {
         return since == null || (slot != null && slot.begun > since.time()) ? null : since.entries();
     }
 
-    /** Returns the entries of a list by their identities, in the system's order. */
-    Map<List<String>, JsonNode> list(TargetId target, Shape shape, List<String> parents, Read read)
+    /** @param target null to take any read since the check began */
+    Listing list(@Nullable TargetId target, Shape shape, List<String> parents, Read read)
             throws BackendUnavailableException {
-        Since since = targets.get(target);
+        Since since = target == null ? null : targets.get(target);
         Slot slot = lists.computeIfAbsent(new Place(shape.list(), parents), _ -> new Slot());
         synchronized (slot) {
-            if (slot.begun < (since == null ? 0 : since.time())) {
+            if (slot.begun < (since == null ? 0 : since.time()) || (target == null && slot.failure != null)) {
                 long begun = time.incrementAndGet();
                 slot.indexes.clear();
                 try {
@@ -76,9 +114,9 @@ final class Readings {
             if (slot.failure != null) {
                 throw slot.failure;
             }
-            Map<List<String>, JsonNode> index = slot.indexes.get(shape.schema());
+            Listing index = slot.indexes.get(shape.schema());
             if (index == null) {
-                index = index(shape, slot.entries);
+                index = new Listing(index(shape, slot.entries));
                 slot.indexes.put(shape.schema(), index);
             }
             return index;

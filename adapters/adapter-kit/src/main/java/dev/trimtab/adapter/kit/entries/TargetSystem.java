@@ -14,6 +14,8 @@ import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -22,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -41,10 +44,13 @@ final class TargetSystem {
 
     /** What the targets of one system have in common. */
     static final class Shared {
+        private final InstantSource clock;
         private final SystemCalls calls;
+        private final Map<Readings.Place, Instant> emptySince = new ConcurrentHashMap<>();
         private volatile Readings readings = new Readings();
 
         Shared(InstantSource clock) {
+            this.clock = clock;
             this.calls = new SystemCalls(clock);
         }
 
@@ -118,14 +124,34 @@ final class TargetSystem {
 
     /** Returns all entries of a list as the function has returned them, by their identities. A missing parent has none. */
     Map<List<String>, JsonNode> list(Shape shape, List<String> parents) throws BackendException {
+        return listing(target, shape, parents).entries();
+    }
+
+    /** Returns the newest read of a list. It may be as old as the last check, unless a change has needed a newer one. */
+    Readings.Listing recentList(Shape shape, List<String> parents) throws BackendException {
+        return listing(null, shape, parents);
+    }
+
+    private Readings.Listing listing(@Nullable TargetId reader, Shape shape, List<String> parents)
+            throws BackendException {
         if (!hasParent(shape, parents)) {
-            return Map.of();
+            return Readings.Listing.NONE;
         }
-        return shared.readings.list(
-                target,
-                shape,
-                parents,
-                () -> shared.calls.read(() -> List.copyOf(shape.functions().read.all(call(shape, parents)))));
+        return shared.readings.list(reader, shape, parents, () -> {
+            List<JsonNode> all =
+                    shared.calls.read(() -> List.copyOf(shape.functions().read.all(call(shape, parents))));
+            if (!all.isEmpty()) {
+                shared.emptySince.remove(new Readings.Place(shape.list(), parents));
+            }
+            return all;
+        });
+    }
+
+    /** Returns for how long a list has been empty, counted from the first such question. */
+    Duration emptyFor(Shape shape, List<String> parents) {
+        Instant now = shared.clock.instant();
+        return Duration.between(
+                shared.emptySince.computeIfAbsent(new Readings.Place(shape.list(), parents), _ -> now), now);
     }
 
     private boolean hasParent(Shape shape, List<String> parents) throws BackendException {

@@ -3,6 +3,7 @@ package dev.trimtab.adapter.kit.objects;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.adapter.kit.BackendException;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The writes of one change at one endpoint. No write counts as accepted before {@link #commit} returns. For one thread.
@@ -30,6 +31,11 @@ public interface Batch extends AutoCloseable {
 
     /** Returns when the system has accepted all writes. */
     void commit() throws BackendException;
+
+    /** After a failure: the writes and deletions that the system has carried out for good. They are not rolled back. */
+    default Set<ObjectKey> standing() {
+        return Set.of();
+    }
 
     /** Whether the commit has left an object that it was to delete, as one that has only got another address. */
     default boolean hasKept(ObjectKey key) {

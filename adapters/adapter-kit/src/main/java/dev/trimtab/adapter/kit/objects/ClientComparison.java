@@ -22,6 +22,11 @@ public interface ClientComparison {
         return true;
     }
 
+    /** Whether a system leaves out some of what it was given, such as a password. The correction after a restore writes such an object again. */
+    default boolean hidesValues(JsonNode sent, JsonNode held) {
+        return false;
+    }
+
     /** Whether the drift of an object is left as it is for now, whatever the policy says. Returns at once. */
     default boolean keepsDrift(ObjectKey key) {
         return false;

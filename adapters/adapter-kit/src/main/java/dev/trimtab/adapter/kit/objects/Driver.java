@@ -285,6 +285,13 @@ final class Driver {
                 }
                 parts.throwIfAny();
                 writes.commit();
+            } catch (BackendException e) {
+                List<ObjectKey> standing = writes.keepStanding();
+                if (!standing.isEmpty()) {
+                    ledger.settle(system, plan.split(List.of(standing)).getFirst());
+                    standing.forEach(key -> drift.noteWritten(target, key));
+                }
+                throw e;
             } finally {
                 ledger.noteEnded(claimed);
                 ledger.noteUnsent(unsent);
@@ -301,7 +308,7 @@ final class Driver {
                     return;
                 }
             }
-            writes.whenAccepted(() -> {
+            writes.whenAccepted(object.key(), () -> {
                 toldAt.put(object.key(), clock.instant());
                 if (isLast) {
                     ledger.noteAccepted(object);
@@ -346,7 +353,7 @@ final class Driver {
                 }
                 return;
             }
-            writes.whenAccepted(() -> {
+            writes.whenAccepted(key, () -> {
                 toldAt.remove(key);
                 ledger.noteReleased(system, key);
                 log(key, "object released");
@@ -381,7 +388,7 @@ final class Driver {
                     return;
                 }
             }
-            writes.whenAccepted(() -> {
+            writes.whenAccepted(key, () -> {
                 toldAt.remove(key);
                 ledger.noteDeleted(system, key);
                 log(key, writes.hasKept(key) ? "object released" : "object deleted");

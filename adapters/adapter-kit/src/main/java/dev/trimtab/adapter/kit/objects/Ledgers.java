@@ -229,6 +229,11 @@ final class Ledgers {
         return owner != null && !owner.equals(target) && of(owner).knows(key);
     }
 
+    /** Whether the ledger of a backup has an object as the target's, and the system has not been asked about it yet. */
+    boolean awaitsVerification(TargetId target, ObjectKey key) {
+        return unverified.containsKey(key) && target.equals(writtenBeforeBackup.get(key));
+    }
+
     /** An object was not written, because somebody else has made it. */
     void noteHeldBack(ObjectKey key) {
         heldBack.add(key);

@@ -36,7 +36,9 @@ record Lookout(SharedClient client, Ledgers ledgers, Recognizer recognizer, Syst
     /** Looks for the added objects, and for a system that only gets another address. */
     Seen look(TargetId target, Map<URI, SystemContent> wanted, boolean deletes, Collection<WantedObject> added) {
         Ledger ledger = ledgers.of(target);
-        List<WantedObject> unknown = ForeignObjects.unknown(ledger, added);
+        List<WantedObject> unknown = ForeignObjects.unknown(ledger, added).stream()
+                .filter(object -> !ledgers.awaitsVerification(target, object.key()))
+                .toList();
         List<Reroute> reroutes = deletes || !unknown.isEmpty() ? Reroute.find(wanted, ledger, client) : List.of();
         if (unknown.isEmpty() && reroutes.isEmpty()) {
             return new Seen(Set.of(), List.of());

@@ -30,6 +30,7 @@ final class Recovery {
     private final Map<ObjectKey, LedgerEntry> restored = new TreeMap<>();
 
     private volatile boolean followsUndo;
+    private volatile boolean isCorrection;
     private volatile Predicate<ObjectKey> isRemoved = _ -> false;
 
     private Recovery() {}
@@ -42,6 +43,7 @@ final class Recovery {
     /** Somebody has seen the differences and corrects them. The objects that they have removed are deleted, even if they were changed. */
     void noteCorrection(Predicate<ObjectKey> removed) {
         isRemoved = removed;
+        isCorrection = true;
     }
 
     boolean followsUndo() {
@@ -83,7 +85,12 @@ final class Recovery {
                 && Stream.of(entry.accepted(), entry.settled())
                         .anyMatch(body -> body != null && client.isHeld(body, present));
         if (isAsWritten) {
-            return entry;
+            boolean hides = present != null && entry.settled() != null && client.hidesValues(entry.settled(), present);
+            return isCorrection && hides ? entry.doubted() : entry;
+        }
+        if (present != null && entry.settled() != null && !client.deletesAdopted()) {
+            // A person has seen the difference, and the object is never deleted.
+            return (isCorrection ? entry.doubted() : entry).with(Adoption.UNKNOWN);
         }
         if (present != null && entry.settled() != null && isRemoved.test(key)) {
             return entry.with(Adoption.UNKNOWN);

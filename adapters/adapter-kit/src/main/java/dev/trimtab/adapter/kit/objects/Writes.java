@@ -9,7 +9,9 @@ import dev.trimtab.adapter.kit.TransactionInfo;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Sends the writes of one change to one endpoint, in a {@link Batch} if the client has one, and notes their outcome in the ledger. */
@@ -20,7 +22,7 @@ final class Writes implements AutoCloseable {
     private final @Nullable Batch batch;
     private final List<ObjectKey> puts = new ArrayList<>();
     private final List<ObjectKey> deletes = new ArrayList<>();
-    private final List<Runnable> notes = new ArrayList<>();
+    private final List<Map.Entry<ObjectKey, Runnable>> notes = new ArrayList<>();
 
     Writes(SystemClient client, Ledger ledger, Fence fence, URI endpoint, Optional<TransactionInfo> transaction)
             throws BackendException {
@@ -107,11 +109,11 @@ final class Writes implements AutoCloseable {
     }
 
     /** Runs a note as soon as the writes so far are accepted. */
-    void whenAccepted(Runnable note) {
+    void whenAccepted(ObjectKey key, Runnable note) {
         if (batch == null) {
             note.run();
         } else {
-            notes.add(note);
+            notes.add(Map.entry(key, note));
         }
     }
 
@@ -123,11 +125,26 @@ final class Writes implements AutoCloseable {
         try {
             batch.commit();
         } catch (BackendUnavailableException | RuntimeException e) {
-            puts.forEach(ledger::noteLost);
+            Set<ObjectKey> standing = batch.standing();
+            puts.stream().filter(key -> !standing.contains(key)).forEach(ledger::noteLost);
             throw e;
         }
         deletes.clear();
-        notes.forEach(Runnable::run);
+        notes.forEach(note -> note.getValue().run());
+    }
+
+    /** After a failure, runs the notes of the writes that {@linkplain Batch#standing stand}, and returns their keys. */
+    List<ObjectKey> keepStanding() {
+        Set<ObjectKey> standing = batch == null ? Set.of() : batch.standing();
+        deletes.removeAll(standing);
+        List<ObjectKey> kept = new ArrayList<>();
+        for (var note : notes) {
+            if (standing.contains(note.getKey())) {
+                note.getValue().run();
+                kept.add(note.getKey());
+            }
+        }
+        return kept;
     }
 
     @Override

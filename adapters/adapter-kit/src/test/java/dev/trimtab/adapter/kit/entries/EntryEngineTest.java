@@ -12,6 +12,7 @@ import dev.trimtab.adapter.kit.ChangeInfo;
 import dev.trimtab.adapter.kit.Configuration;
 import dev.trimtab.adapter.kit.DestructiveEffect;
 import dev.trimtab.adapter.kit.EffectAnalyzer;
+import dev.trimtab.adapter.kit.Preview;
 import dev.trimtab.adapter.kit.Remark;
 import dev.trimtab.model.TargetId;
 import java.io.IOException;
@@ -285,11 +286,15 @@ class EntryEngineTest {
         for (int i = 0; i < 20; i++) {
             shelf.backend.apply(new TargetId("t" + i), shelf.of("{'name':'n" + i + "'}"));
         }
-        assertThat(shelf.listings).hasValue(0);
+        int listings = shelf.listings.get();
+        for (int i = 0; i < 20; i++) {
+            shelf.backend.apply(new TargetId("t" + i), shelf.of("{'name':'n" + i + "','size':3}"));
+        }
+        assertThat(shelf.listings).hasValue(listings).hasValueLessThan(3);
 
         shelf.check();
 
-        assertThat(shelf.listings).hasValue(1);
+        assertThat(shelf.listings).hasValue(listings + 1);
     }
 
     @Test
@@ -429,6 +434,120 @@ class EntryEngineTest {
         shelf.check();
 
         assertThat(shelf.boxes).isEmpty();
+    }
+
+    @Test
+    void entryThatIsStuckTakesNoOtherEntryBack() throws Exception {
+        String renewed = "{'name':'a','password':'new'}";
+        shelf.onWrite = (_, box) -> shelf.boxes.put(box.path("name").asText(), box);
+        shelf.apply("{'name':'a','password':'old'}");
+        shelf.onWrite =
+                (_, box) -> shelf.boxes.computeIfPresent(box.path("name").asText(), (_, _) -> box);
+        assertUnfinished(renewed + "," + B);
+        shelf.plant(B);
+        shelf.onDelete = (_, _) -> {
+            throw new BackendRefusedException("in use");
+        };
+
+        assertThatThrownBy(() -> shelf.apply(renewed)).hasMessageContaining("in use");
+        shelf.check();
+
+        assertThat(shelf.box("a").path("password").asText()).isEqualTo("new");
+        assertThat(shelf.calls).filteredOn("write a"::equals).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Theirs", "theirs.", " theirs", "ｔheirs"})
+    void nameThatOnlyRespellsThatOfSomebodyElseIsNotWritten(String name) throws Exception {
+        shelf.plant("{'name':'theirs','size':9}");
+        String boxes = "{'name':'" + name + "'}";
+        shelf.apply("");
+
+        assertThat(shelf.backend.preview(LAB, shelf.of(boxes), ChangeInfo.NONE))
+                .singleElement()
+                .matches(Preview::isRefusal);
+        assertThatThrownBy(() -> shelf.apply(boxes))
+                .isInstanceOf(BackendRefusedException.class)
+                .hasMessageContaining("normaliser");
+
+        assertThat(shelf.calls).isEmpty();
+    }
+
+    @Test
+    void entryThatTheSystemStoresUnderAnotherNameIsTakenBackOnceAndRefused() throws Exception {
+        shelf.onWrite = (_, box) -> shelf.boxes.put("web", box.put("name", "web"));
+        assertUnfinished("{'name':'Web.'}");
+
+        for (int i = 0; i < 2; i++) {
+            assertThatThrownBy(() -> shelf.apply("{'name':'Web.'}")).hasMessageContaining("stores this entry as 'web'");
+        }
+
+        assertThat(shelf.calls).containsExactly("write Web.", "delete web");
+        shelf.apply("{'name':'web'}");
+        assertThat(shelf.boxes).containsOnlyKeys("web");
+    }
+
+    @Test
+    void newEntryWaitsWhileAListHasLostAllItsEntries() throws Exception {
+        shelf.report(A);
+        shelf.boxes.clear();
+        assertThatThrownBy(() -> shelf.report(A + "," + B)).hasMessageContaining("is empty");
+
+        shelf.plant(A);
+        shelf.plant(B);
+        assertThatThrownBy(() -> shelf.report(A + "," + B)).hasMessageContaining("somebody else has made it");
+
+        shelf.check();
+        shelf.boxes.clear();
+        assertThatThrownBy(() -> shelf.report(A + ",{'name':'c'}")).hasMessageContaining("is empty");
+        pass(31);
+        shelf.report(A + ",{'name':'c'}");
+        assertThat(shelf.calls).containsExactly("write a", "write c");
+    }
+
+    @Test
+    void changeOfOneLeafKeepsAColleaguesValueOfAnotherWhereDriftIsOnlyReported() throws Exception {
+        shelf.report("{'name':'a','size':1,'colour':'red'}");
+        shelf.box("a").put("colour", "blue");
+        String larger = "{'name':'a','size':2,'colour':'red'}";
+
+        shelf.report(larger);
+
+        assertThat(shelf.box("a").path("size").asInt()).isEqualTo(2);
+        assertThat(shelf.drift(larger)).containsExactly("/box[name=a]/colour \"blue\"");
+        assertThat(shelf.backend.remarks(LAB)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void restoredTargetKeepsItsEntriesAndOnlyACorrectionWritesItsSecretAgain(boolean corrects) throws Exception {
+        String locked = "{'name':'b','password':'old'}";
+        shelf.onWrite = (_, box) -> shelf.boxes.put(box.path("name").asText(), box.without("password"));
+        shelf.report(A + "," + locked);
+        Map<String, String> backup = shelf.context.storage().read("");
+        shelf.report("{'name':'a','size':5}," + locked.replace("old", "new"));
+        shelf.close();
+        shelf.context.restore(backup);
+        shelf.start(shelf.boxes());
+        shelf.calls.clear();
+        String next = (corrects ? A : "{'name':'a','size':5}") + "," + locked;
+
+        assertThat(shelf.drift(A + "," + locked))
+                .satisfiesExactly(
+                        one -> assertThat(one).isEqualTo("/box[name=a]/size 5"),
+                        one -> assertThat(one).startsWith("/box[name=b]").contains("cannot be read"));
+        assertThat(shelf.backend
+                        .effectAnalyzer()
+                        .orElseThrow()
+                        .effects(LAB, shelf.of(next), shelf.of(next), false, EffectAnalyzer.Scope.CORRECTION))
+                .isEmpty();
+        if (corrects) {
+            shelf.backend.prepareCorrection(LAB);
+        }
+        shelf.report(next);
+
+        assertThat(shelf.calls).isEqualTo(corrects ? List.of("write a", "write b") : List.of());
+        assertThat(shelf.drift(next)).isEmpty();
     }
 
     @Test

@@ -60,7 +60,7 @@ final class Shelf implements AutoCloseable {
     volatile Instant now = Instant.parse("2027-01-01T00:00:00Z");
     EntryEngine engine;
     Backend backend;
-    private final FakeContext context;
+    final FakeContext context;
     private LoadedModel model = MODEL;
 
     Shelf(java.nio.file.Path folder) {
