@@ -20,6 +20,7 @@ import dev.trimtab.southbound.records.DeliveryState;
 import dev.trimtab.southbound.records.LoggedChange;
 import dev.trimtab.southbound.records.Overwritten.Kind;
 import dev.trimtab.southbound.records.Overwritten.Node;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,14 +53,18 @@ public final class Replay {
      * @param isNew false if an earlier try has stored all of it
      */
     public record Saving(LoggedChange change, Optional<List<Node>> nodes, List<Node> named, boolean isNew) {
-        /** Returns this saving with more values to store, and with a node that is only named. */
+        /**
+         * Returns this saving with more values to store, and with a node that is only named. A node that is saved already keeps its value,
+         * and gets the new cause.
+         */
         public Saving adding(List<Node> more, Node alsoNamed) {
-            Optional<List<Node>> all = nodes.map(saved -> Stream.concat(
-                            saved.stream(),
-                            more.stream()
-                                    .filter(node -> saved.stream()
-                                            .noneMatch(one -> one.path().equals(node.path()))))
-                    .toList());
+            Optional<List<Node>> all = nodes.map(saved -> {
+                Map<Path, Node> byPath = new LinkedHashMap<>();
+                saved.forEach(node -> byPath.put(node.path(), node));
+                more.forEach(node -> byPath.merge(
+                        node.path(), node, (old, _) -> new Node(old.path(), old.kind(), old.text(), node.cause())));
+                return List.copyOf(byPath.values());
+            });
             return new Saving(
                     change,
                     all,

@@ -113,7 +113,8 @@ public final class ReturningNodes {
 
     /**
      * Merges a restored leaf-list with the values that others have added and removed since. The deletion of a leaf-list leaves their
-     * values, so its undo keeps their edits. An undo that deletes the list writes the earlier values instead.
+     * values, so its undo keeps their edits. An undo that deletes the list writes the earlier values instead, and so does the undo of a
+     * change that has deleted the whole entry around the list.
      */
     Node withEditsOfOthers(Node node, LoggedChange undo, ChangedNodes changed, PresentTree present) {
         Instance at = PathResolver.logged(intended.model(), node.path());
@@ -121,6 +122,7 @@ public final class ReturningNodes {
         NormalizedNode ours = changed.after().read(at.id()).orElse(null);
         if (schema.kind() != SchemaNode.Kind.LEAF_LIST
                 || node.kind() != Kind.VALUE
+                || !node.path().equals(node.cause())
                 || ours == null
                 || changed.before().read(at.id()).isPresent()
                 || state.memory().hasDoubtsAbout(node.path())
