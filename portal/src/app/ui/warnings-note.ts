@@ -52,7 +52,7 @@ const KINDS_MAX = 20;
     section {
       display: grid;
       gap: 8px;
-      margin-top: 16px;
+      margin-top: var(--above-note, 16px);
       padding: 14px 18px;
       border: 1px solid var(--waiting);
       border-radius: var(--radius);

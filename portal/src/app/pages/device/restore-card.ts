@@ -56,7 +56,7 @@ import { WarningsNote } from '../../ui/warnings-note';
     </div>
   `,
   styles:
-    ':host { display: grid; grid-template-columns: minmax(0, 1fr); gap: 12px; border-color: var(--accent); } label { flex-wrap: nowrap; }',
+    ':host { --above-note: 0; display: grid; grid-template-columns: minmax(0, 1fr); gap: 12px; border-color: var(--accent); } label { flex-wrap: nowrap; }',
   host: { class: 'card' },
 })
 export class RestoreCard {

@@ -26,7 +26,7 @@ export function absentIn(transaction: Transaction): string {
   selector: 'tt-undo-card',
   imports: [AcceptEffects, EditsTable, EffectsNote, OverwritesNote, ProblemNote, RouterLink, WarningsNote],
   templateUrl: './undo-card.html',
-  styles: ':host { display: grid; gap: 12px; margin-top: 16px; border-color: var(--accent); } ul { display: grid; gap: 3px; }',
+  styles: ':host { --above-note: 0; display: grid; gap: 12px; margin-top: 16px; border-color: var(--accent); } ul { display: grid; gap: 3px; }',
   host: { class: 'card' },
 })
 export class UndoCard {
