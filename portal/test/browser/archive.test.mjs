@@ -119,6 +119,7 @@ it('compares a switch with a spare, and replaces it', { timeout: 180_000 }, asyn
   await look(portal, page, 'archive twin');
 
   await button(page, 'Replace').click();
+  await page.getByLabel('I accept the destructive effect').check(); // the old switch still answers
   await button(page, 'Replace it now').click();
   await page.waitForURL(/history\/\d+/);
   await until('kept-2', text => text.includes('deny-all'));

@@ -76,7 +76,7 @@ class ReportsTest {
         await().until(() -> site.isSynced()
                 && state.isSynced()
                 && state.leaves().keySet().stream().anyMatch(leaf -> leaf.endsWith("/readiness/ready")));
-        assertThat(site.leaves().keySet()).anyMatch(leaf -> leaf.endsWith("/imsi"));
+        await().untilAsserted(() -> assertThat(site.leaves().keySet()).anyMatch(leaf -> leaf.endsWith("/imsi")));
         assertThat(state.leaves().keySet()).noneMatch(leaf -> leaf.matches(".*/sim-card.*/imsi"));
     }
 
