@@ -173,7 +173,10 @@ class NetconfTest {
         if (datastore.equals("candidate")) {
             other.run("<commit/>");
         }
-        apply("PUT", radio + "?allow-effects=delete", "{'clock':['a','c','b'],'rule':[{'name':'x'},{'name':'w'},{'name':'z'}]}");
+        apply(
+                "PUT",
+                radio + "?allow-effects=delete",
+                "{'clock':['a','c','b'],'rule':[{'name':'x'},{'name':'w'},{'name':'z'}]}");
 
         assertThat(other.read("running", "//radio//*[not(*)]"))
                 .containsExactly("7", "a", "c", "b", "2", "theirs", "x", "w", "z", "too");

@@ -70,7 +70,8 @@ class TesttoolTest {
             try (var wiper = RouterTarget.add(clients, credentials(clients, port), port, ",'exclusive':true")) {
                 wiper.apply("PUT", "/clock", "{'zone':'CET'}");
             }
-            JsonNode removal = target.send("PUT", target.url("/configuration?allow-effects=delete"), "{'location':'<roof>'}");
+            JsonNode removal =
+                    target.send("PUT", target.url("/configuration?allow-effects=delete"), "{'location':'<roof>'}");
             target.awaitWords("/api/v1/transactions/" + removal.path("transaction"), "not-verified");
             assertThat(reader.send("GET", reader.entry() + "/import", "").toString())
                     .doesNotContain("user");

@@ -97,7 +97,9 @@ final class ConsentGate {
     List<DestructiveEffect> lacking(TargetSnapshot next) throws BackendRefusedException, BackendUnavailableException {
         List<LoggedChange> changes =
                 context.log().between(context.sent().confirmed().map(TargetSnapshot::revision), next, Map.of());
-        return backend.features().hasEffects() ? judge(next, changes, Set.of(), true).lacking() : List.of();
+        return backend.features().hasEffects()
+                ? judge(next, changes, Set.of(), true).lacking()
+                : List.of();
     }
 
     /** Stores that a person has accepted some effects of a configuration. */
