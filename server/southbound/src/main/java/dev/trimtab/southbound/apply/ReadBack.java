@@ -290,10 +290,12 @@ public final class ReadBack {
         boolean isConfigured = !Nodes.at(intended, fact.path()).isEmpty();
         return switch (fact.kind()) {
             case ADDED -> !isInOurEntry(intended, fact.path());
+            // If values of others went with the list, ListSharing ends the sharing, so that an undo can begin it again.
             case SHARED ->
                 !isConfigured
                         && !Nodes.isWithin(
-                                fact.path(), Set.copyOf(plan.restoration().drifted()));
+                                fact.path(), Set.copyOf(plan.restoration().drifted()))
+                        && !Evidence.overwritten(plan).contains(fact.path());
             case KEPT -> isConfigured; // the drift check notices when the node has gone
             case HASHED, HIDDEN, STALE -> isRead || !plan.isWhole() || !isConfigured;
         };
