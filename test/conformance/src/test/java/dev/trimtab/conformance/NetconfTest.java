@@ -176,7 +176,7 @@ class NetconfTest {
         apply(
                 "PUT",
                 radio + "?allow-effects=delete",
-                "{'clock':['a','c','b'],'rule':[{'name':'x'},{'name':'w'},{'name':'z'}]}");
+                "{'clock':['a','c','b'],'cell':[{'id':'2'}],'rule':[{'name':'x'},{'name':'w'},{'name':'z'}]}");
 
         assertThat(other.read("running", "//radio//*[not(*)]"))
                 .containsExactly("7", "a", "c", "b", "2", "theirs", "x", "w", "z", "too");
