@@ -1,15 +1,18 @@
 package dev.trimtab.adapter.kit.objects;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.Configuration;
 import dev.trimtab.adapter.kit.objects.LedgerEntry.Adoption;
 import dev.trimtab.model.TargetId;
 import java.net.URI;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeMap;
@@ -93,7 +96,8 @@ final class Recovery {
             return (isCorrection ? entry.doubted() : entry).with(Adoption.UNKNOWN);
         }
         if (present != null && entry.settled() != null && isRemoved.test(key)) {
-            return entry.with(Adoption.UNKNOWN);
+            var found = new WantedObject(key, entry.system(), entry.origin(), asFound(entry.settled(), present));
+            return entry.accepted(found.body(), Instant.now()).settled(found).with(Adoption.UNKNOWN);
         }
         boolean hasMoved = present != null && entry.identifier() != null && client.movesInPlace(key.kind());
         return hasMoved ? entry.doubted().with(Adoption.UNKNOWN) : null; // its name would not find it again
@@ -137,12 +141,20 @@ final class Recovery {
                 ledgers.recover(target, sent.getFirst(), false);
             } else {
                 sent.stream()
-                        .filter(object -> isRemoved.test(key) || client.isHeld(object.body(), present))
+                        .filter(object -> client.isHeld(object.body(), present))
                         .findFirst()
+                        .or(() -> Optional.of(sent.getFirst())
+                                .filter(_ -> isRemoved.test(key))
+                                .map(object -> object.with(asFound(object.body(), present))))
                         .ifPresent(object -> ledgers.recover(target, object, true));
             }
         });
         identify(client, ledgers.of(target));
+    }
+
+    /** The body of an object that only waits for its deletion. With the older one, a repair would write it meanwhile. */
+    private static ObjectNode asFound(ObjectNode older, JsonNode present) {
+        return present instanceof ObjectNode found ? found : older;
     }
 
     /** A client can name the identifier of an object only once that is in the ledger. */

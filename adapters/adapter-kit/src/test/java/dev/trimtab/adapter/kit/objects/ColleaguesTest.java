@@ -14,6 +14,7 @@ import dev.trimtab.adapter.kit.fake.FakeContext;
 import dev.trimtab.model.TargetId;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -89,6 +90,27 @@ class ColleaguesTest {
         }
 
         assertThat(registry.records).isEqualTo(Map.of("a", 1, "b", 1));
+    }
+
+    @Test
+    void objectThatARefusedCorrectionWasToDeleteIsNotGivenItsOlderValues(@TempDir Path folder) throws Exception {
+        registry.records.put("b", 9);
+        registry.records.remove("a");
+        registry.refuses = true;
+        try (var recovered = new ObjectsBackend(
+                registry, registry, ObjectsSettings.defaults(), new FakeContext(ProvenanceTest.MODEL, folder))) {
+            recovered.remind(LAB, List.of(Registry.configuration(Map.of("b", 1))));
+            recovered.prepareCorrection(LAB);
+            assertThatExceptionOfType(BackendRefusedException.class)
+                    .isThrownBy(() -> recovered.apply(LAB, Registry.configuration(Map.of("a", 1))));
+
+            Rounds.run(recovered);
+            assertThat(registry.records).isEqualTo(Map.of("b", 9));
+
+            registry.refuses = false;
+            recovered.apply(LAB, Registry.configuration(Map.of("a", 1)));
+            assertThat(registry.records).isEqualTo(Map.of("a", 1));
+        }
     }
 
     @Test
