@@ -229,9 +229,9 @@ final class Ledgers {
         return owner != null && !owner.equals(target) && of(owner).knows(key);
     }
 
-    /** Whether the ledger of a backup has an object as the target's, and the system has not been asked about it yet. */
-    boolean awaitsVerification(TargetId target, ObjectKey key) {
-        return unverified.containsKey(key) && target.equals(writtenBeforeBackup.get(key));
+    /** The target's entry in the ledger of a backup, until its system has been asked about the object. */
+    Optional<LedgerEntry> unverified(TargetId target, ObjectKey key) {
+        return Optional.ofNullable(unverified.get(key)).filter(_ -> target.equals(writtenBeforeBackup.get(key)));
     }
 
     /** An object was not written, because somebody else has made it. */

@@ -1,6 +1,8 @@
 package dev.trimtab.adapter.kit.objects;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.DestructiveEffect;
 import dev.trimtab.adapter.kit.DestructiveEffect.Kind;
@@ -36,9 +38,7 @@ record Lookout(SharedClient client, Ledgers ledgers, Recognizer recognizer, Syst
     /** Looks for the added objects, and for a system that only gets another address. */
     Seen look(TargetId target, Map<URI, SystemContent> wanted, boolean deletes, Collection<WantedObject> added) {
         Ledger ledger = ledgers.of(target);
-        List<WantedObject> unknown = ForeignObjects.unknown(ledger, added).stream()
-                .filter(object -> !ledgers.awaitsVerification(target, object.key()))
-                .toList();
+        List<WantedObject> unknown = ForeignObjects.unknown(ledger, added);
         List<Reroute> reroutes = deletes || !unknown.isEmpty() ? Reroute.find(wanted, ledger, client) : List.of();
         if (unknown.isEmpty() && reroutes.isEmpty()) {
             return new Seen(Set.of(), List.of());
@@ -82,8 +82,10 @@ record Lookout(SharedClient client, Ledgers ledgers, Recognizer recognizer, Syst
             recognizer.require(target, endpoint);
             for (List<WantedObject> some : Lists.partition(objects, reader.readsAtOnce())) {
                 if (Instant.now().isBefore(deadline)) {
-                    Set<ObjectKey> found =
-                            others.found(ledgers.of(target), endpoint, some).keySet();
+                    Set<ObjectKey> found = Maps.filterEntries(
+                                    others.found(ledgers.of(target), endpoint, some),
+                                    one -> !isKeptAfterRestore(target, one.getKey(), one.getValue()))
+                            .keySet();
                     some.forEach(object -> into.put(object.key(), found.contains(object.key())));
                     if (!reader.deletesAdopted()) { // otherwise a lost ledger may yet turn out to have them
                         found.forEach(ledgers::noteHeldBack);
@@ -93,6 +95,12 @@ record Lookout(SharedClient client, Ledgers ledgers, Recognizer recognizer, Syst
         } catch (BackendException e) {
             log.atDebug().addKeyValue("reason", e.reason()).log("new objects not looked for");
         }
+    }
+
+    private boolean isKeptAfterRestore(TargetId target, ObjectKey key, JsonNode held) {
+        return ledgers.unverified(target, key)
+                .filter(entry -> Recovery.keeps(entry, held, client.forTarget(target)))
+                .isPresent();
     }
 
     private static List<DestructiveEffect> takeOvers(List<WantedObject> objects, Map<ObjectKey, Boolean> isForeign) {

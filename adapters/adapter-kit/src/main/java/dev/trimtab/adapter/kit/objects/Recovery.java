@@ -78,20 +78,27 @@ final class Recovery {
         restored.keySet().forEach(key -> ledger.noteVerified(key, null));
     }
 
+    private static boolean isAsWritten(LedgerEntry entry, JsonNode present, SystemClient client) {
+        return Stream.of(entry.accepted(), entry.settled())
+                .anyMatch(body -> body != null && client.isHeld(body, present));
+    }
+
+    /** Whether an object of a backup's ledger stays the target's, given what its system holds. */
+    static boolean keeps(LedgerEntry entry, JsonNode present, SystemClient client) {
+        return isAsWritten(entry, present, client) || (entry.settled() != null && !client.deletesAdopted());
+    }
+
     /** What is believed of an entry from a backup; null if its object is missing, or has been changed since. */
     private @Nullable LedgerEntry verified(
             ObjectKey key, LedgerEntry entry, @Nullable JsonNode present, SystemClient client) {
         if (!key.kind().isReadable()) {
             return entry.doubted();
         }
-        boolean isAsWritten = present != null
-                && Stream.of(entry.accepted(), entry.settled())
-                        .anyMatch(body -> body != null && client.isHeld(body, present));
-        if (isAsWritten) {
-            boolean hides = present != null && entry.settled() != null && client.hidesValues(entry.settled(), present);
+        if (present != null && isAsWritten(entry, present, client)) {
+            boolean hides = entry.settled() != null && client.hidesValues(entry.settled(), present);
             return isCorrection && hides ? entry.doubted() : entry;
         }
-        if (present != null && entry.settled() != null && !client.deletesAdopted()) {
+        if (present != null && keeps(entry, present, client)) {
             // A person has seen the difference, and the object is never deleted.
             return (isCorrection ? entry.doubted() : entry).with(Adoption.UNKNOWN);
         }
