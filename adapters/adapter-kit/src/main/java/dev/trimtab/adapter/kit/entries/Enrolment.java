@@ -58,7 +58,7 @@ public record Enrolment(EntryEngine engine, RemoteSystem remote, TargetId target
                 engine.objects.ledgers().inherit(target, objects);
                 log.atInfo()
                         .addKeyValue("target", target)
-                        .addKeyValue("entries", objects.size())
+                        .addKeyValue("count", objects.size())
                         .log("the adapter's earlier ledger is taken over");
             }
         }
@@ -134,8 +134,7 @@ public record Enrolment(EntryEngine engine, RemoteSystem remote, TargetId target
             JsonNode found = shown.get(one.object().key());
             if (found != null && client.isHeld(body, found)) {
                 isRecognised = true;
-                kept.add(
-                        new Inherited(one.object(), one.isSure() && !client.hidesValues(body, found), one.ownership()));
+                kept.add(one);
             } else if (found != null) {
                 kept.add(
                         new Inherited(one.object(), one.isSure(), new Ownership(Provenance.ADOPTED, Optional.empty())));

@@ -88,7 +88,8 @@ record EntryBackend(EntryEngine engine, EntryModel model, Runnable onClose) impl
 
     @Override
     public Forecast forecast(TargetId target, Configuration before, Configuration after, boolean isUndo) {
-        return new Forecast(model.unsent(before.json()), model.unsent(after.json()), List.of());
+        prepare(target, before, after);
+        return new Forecast(model.unsent(before.json()), model.unsent(after.json()), engine.objects.forecast(target, before, after, isUndo).warnings());
     }
 
     @Override

@@ -14,10 +14,12 @@ import dev.trimtab.adapter.kit.entries.EntryModel.Shape;
 import dev.trimtab.adapter.kit.objects.Batch;
 import dev.trimtab.adapter.kit.objects.ClientContext;
 import dev.trimtab.adapter.kit.objects.ConfigNode;
+import dev.trimtab.adapter.kit.objects.ObjectChange;
 import dev.trimtab.adapter.kit.objects.ObjectKey;
 import dev.trimtab.adapter.kit.objects.ObjectKind;
 import dev.trimtab.adapter.kit.objects.SystemClient;
 import dev.trimtab.adapter.kit.objects.WantedObject;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.net.URI;
 import java.util.ArrayList;
@@ -242,12 +244,25 @@ final class EntryClient implements SystemClient {
     /** Runs the kit's preparation of a correction that a person has asked for. That one repairs what the engine has given up. */
     void correct(SystemCalls.Function<?> preparation) throws BackendException {
         repairs.clear();
+        writes.forgetRefusals();
         isCorrecting = true;
         try {
             preparation.call();
         } finally {
             isCorrecting = false;
         }
+    }
+
+    @Override
+    public List<String> warnings(List<ObjectChange> changes) {
+        List<Path> released = changes.stream()
+                .flatMap(change -> change instanceof ObjectChange.Released(WantedObject object) ? Stream.of(object.origin()) : Stream.empty())
+                .toList();
+        return switch (released.size()) {
+            case 0 -> List.of();
+            case 1 -> List.of(released.getFirst() + " stays in the system, because the adapter has not created it");
+            default -> List.of(released.size() + " entries stay in the system, because the adapter has not created them");
+        };
     }
 
     /** Names the values that the system has read back otherwise. */

@@ -144,6 +144,19 @@ final class EntryObjects {
         return kept;
     }
 
+    /** Adds what the system shows in the members that are not configured, and were not. A function might otherwise reset them. */
+    static JsonNode withUnmanaged(Shape shape, JsonNode accepted, JsonNode body, JsonNode shown) {
+        ObjectNode all = body.deepCopy();
+        entry(shown).forEachEntry((name, value) -> {
+            SchemaNode node = shape.schema().child(name);
+            // A secret may be shown as a hash, and the change may have chosen another case.
+            if (node != null && !node.hasSecrets() && node.choices().isEmpty() && !accepted.has(name)) {
+                all.putIfAbsent(name, value);
+            }
+        });
+        return all;
+    }
+
     /** Returns where a system does not show a body. An order counts only for the entries that the system has. */
     static List<Deviation> deviations(Shape shape, JsonNode body, JsonNode shown) {
         if (!kind(body).equals(shape.list().orderKind().name())) {

@@ -45,14 +45,17 @@ final class EntryWrites {
     private final Respellings respellings;
     private final Repairs repairs;
     private final InstantSource clock;
+    /** The objects whose last request has got no answer. */
+    private final Set<ObjectKey> unanswered = ConcurrentHashMap.newKeySet();
+
     private final NewEntries newEntries;
-    /** The entries that the system would store under another name, with their refusal. They are not written again. */
-    private final Cache<ObjectKey, String> renamed =
+    /** The entries that the system has not listed after their write, with their refusal. Only a correction writes them again. */
+    private final Cache<ObjectKey, String> unlisted =
             CacheBuilder.newBuilder().maximumSize(1000).build();
     /** The requests whose result has not been seen yet. */
     private final Map<ObjectKey, Sent> sent = new ConcurrentHashMap<>();
-    /** The objects that have what the system accepted last, because it has refused the one write since then. */
-    private final Set<ObjectKey> refused = ConcurrentHashMap.newKeySet();
+    /** The objects that have what the system accepted last, although the kit doubts that after a request that was refused or not sent. */
+    private final Set<ObjectKey> intact = ConcurrentHashMap.newKeySet();
 
     /**
      * A request that the system has accepted.
@@ -88,6 +91,10 @@ final class EntryWrites {
         return Optional.ofNullable(sent.get(key))
                 .filter(one -> one.before() == null)
                 .map(Sent::body);
+    }
+
+    void forgetRefusals() {
+        unlisted.invalidateAll();
     }
 
     Batch begin() {
@@ -158,7 +165,7 @@ final class EntryWrites {
                 if (shown != null && earlier == null && hasAlready(shape, key, written, accepted, shown)) {
                     sent.put(key, new Sent(body, written, shown, Instant.MIN, false));
                 } else {
-                    send(shape, key, written, accepted != null);
+                    send(shape, key, accepted == null || shown == null ? written : EntryObjects.withUnmanaged(shape, accepted, written, shown), accepted != null);
                     sent.put(key, new Sent(body, written, shown, clock.instant(), settled.equals(Optional.of(body))));
                 }
             }
@@ -171,27 +178,27 @@ final class EntryWrites {
             }
         }
 
-        /** A parent that was only written may be another entry than it seems. */
+        /** Only a parent that the system lists under its own name is known to be no other entry. */
         private void requireParent(Shape shape, ObjectKey key) throws BackendException {
-            ObjectKey parent =
-                    system.parent(shape, EntryObjects.parents(shape, key)).orElse(null);
+            ObjectKey parent = system.parent(shape, EntryObjects.parents(shape, key)).orElse(null);
             if (parent == null) {
                 return;
             }
-            if (!system.owns(parent)) {
-                throw new BackendRefusedException(
-                        system.name(key) + ": the entry around it is not this target's, or was refused");
-            }
-            if (created(parent).isPresent() && system.entries(List.of(parent)).isEmpty()) {
+            boolean isWritten = created(parent).isPresent();
+            if (isWritten && system.entries(List.of(parent)).isEmpty()) {
                 system.expire();
-                if (system.entries(List.of(parent)).isEmpty()) {
-                    throw notShownYet(parent);
-                }
             }
+            if (system.owns(parent) && !system.entries(List.of(parent)).isEmpty()) {
+                return;
+            }
+            throw isWritten
+                    ? notShownYet(parent)
+                    : new BackendRefusedException(
+                            system.name(key) + ": the entry around it is missing, was refused, or is not this target's");
         }
 
         private void requireName(Shape shape, ObjectKey key) throws BackendException {
-            String refusal = renamed.getIfPresent(key);
+            String refusal = unlisted.getIfPresent(key);
             if (refusal != null) {
                 throw new BackendRefusedException(refusal);
             }
@@ -202,7 +209,7 @@ final class EntryWrites {
         private void requireListing(Shape shape, ObjectKey key, Sent earlier) throws BackendException {
             var _ = system.list(shape, EntryObjects.parents(shape, key));
             JsonNode twin = newEntries
-                    .lookAlike(shape, key)
+                    .strayTwin(shape, key)
                     .filter(entry -> earlier.before() == null
                             && EntryObjects.deviations(
                                             shape, requireNonNull(earlier.body()), system.configuration(shape, entry))
@@ -216,13 +223,14 @@ final class EntryWrites {
                                 "/",
                                 EntryValues.element(shape.schema(), twin).keys().values())
                         + "'. Use that spelling, or give the adapter a normaliser";
-                renamed.put(key, refusal);
+                unlisted.put(key, refusal);
                 throw new BackendRefusedException(refusal);
             }
             if (isOverdue(earlier, LISTING)) {
                 sent.remove(key);
-                throw new BackendRefusedException(system.name(key) + ": the system has accepted the entry, but has not"
-                        + " listed it for two minutes. The adapter's read must return it with the same keys");
+                String refusal = system.name(key) + ": the system has accepted the entry, but has not" + " listed it for two minutes. The adapter's read must return it with the same keys";
+                unlisted.put(key, refusal);
+                throw new BackendRefusedException(refusal);
             }
         }
 
@@ -238,7 +246,7 @@ final class EntryWrites {
         private boolean hasAlready(
                 Shape shape, ObjectKey key, JsonNode body, @Nullable JsonNode accepted, JsonNode shown) {
             JsonNode settled = context.accepted(key).orElse(null);
-            JsonNode before = accepted == null && refused.contains(key) ? settled : accepted;
+            JsonNode before = accepted == null && intact.contains(key) ? settled : accepted;
             if (before == null) {
                 return settled == null
                         && EntryValues.deviations(shape.schema(), EntryObjects.expected(body), shown, true)
@@ -250,14 +258,17 @@ final class EntryWrites {
         }
 
         private void send(Shape shape, ObjectKey key, JsonNode body, boolean wasSure) throws BackendException {
-            boolean isSure = refused.remove(key) || wasSure;
+            boolean isSure = intact.remove(key) || wasSure;
             isReadBack = false;
             try {
                 system.send(shape, key, call -> shape.functions().write.send(call, EntryObjects.entry(body)));
             } catch (BackendRefusedException e) {
                 if (isSure) {
-                    refused.add(key);
+                    intact.add(key);
                 }
+                throw e;
+            } catch (BackendException e) {
+                unanswered.add(key);
                 throw e;
             }
         }
@@ -265,6 +276,9 @@ final class EntryWrites {
         @Override
         public void delete(ObjectKey key) throws BackendException {
             system.requireConnection();
+            if (!sent.containsKey(key) && !unanswered.contains(key)) {
+                intact.add(key);
+            }
             if (!isDeleting) {
                 isDeleting = true;
                 readBack(); // a new entry may be the replacement of one that goes
@@ -276,6 +290,8 @@ final class EntryWrites {
                 awaitListing(key, entry);
                 if (entry != null) {
                     remove(shape, key, entry);
+                } else if (context.accepted(key).isPresent()) {
+                    newEntries.awaitCredibleList(shape, EntryObjects.parents(shape, key));
                 }
                 sent.put(key, new Sent(null, entry, clock.instant(), false));
             } else if (entry != null && isOverdue(earlier, LISTING)) {
@@ -291,10 +307,12 @@ final class EntryWrites {
             isReadBack = false;
             try {
                 system.send(shape, key, call -> shape.functions().delete.send(call, (ObjectNode) entry.deepCopy()));
-            } catch (BackendRefusedException e) {
-                refused.add(key);
+            } catch (BackendUnavailableException e) {
+                intact.remove(key);
+                unanswered.add(key);
                 throw e;
             }
+            intact.remove(key);
         }
 
         @Override
@@ -405,7 +423,8 @@ final class EntryWrites {
 
         private void conclude(ObjectKey key, Sent request, @Nullable JsonNode shown) throws BackendException {
             JsonNode body = request.written();
-            refused.remove(key);
+            intact.remove(key);
+            unanswered.remove(key);
             if (body == null) {
                 forget(key);
                 return;
@@ -424,7 +443,8 @@ final class EntryWrites {
         }
 
         private void forget(ObjectKey key) throws BackendUnavailableException {
-            refused.remove(key);
+            intact.remove(key);
+            unanswered.remove(key);
             repairs.forget(key);
             respellings.forget(key);
         }

@@ -1,5 +1,7 @@
 package dev.trimtab.adapter.kit.entries;
 
+import static java.util.Objects.requireNonNull;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
@@ -8,7 +10,9 @@ import dev.trimtab.adapter.kit.entries.EntryModel.Shape;
 import dev.trimtab.adapter.kit.objects.ClientContext;
 import dev.trimtab.adapter.kit.objects.ObjectKey;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** A read that lacks an entry does not always prove that its name is free. These checks keep a new entry off that of somebody else. */
@@ -24,7 +28,7 @@ record NewEntries(TargetSystem system, ClientContext context) {
                 && system.emptyFor(shape, parents).compareTo(EMPTY) < 0) {
             throw BackendUnavailableException.unfinished(
                     "the list " + shape.list().path()
-                            + " is empty, although it had entries. New entries wait for up to 30 seconds, in case that read is wrong");
+                            + " is empty, although it had entries. New entries and deletions wait for up to 30 seconds, in case that read is wrong");
         }
     }
 
@@ -34,32 +38,34 @@ record NewEntries(TargetSystem system, ClientContext context) {
                 .anyMatch(key -> EntryObjects.parents(shape, key).equals(parents));
     }
 
-    /** Refuses a name that the system may take for that of an entry which is not the target's. */
+    /** Refuses a name that the system may take for that of another entry. */
     void requireOwnName(Shape shape, ObjectKey key, String node) throws BackendException {
-        if (lookAlike(shape, key).isPresent()) {
-            throw new BackendRefusedException(
-                    node + ": the system has an entry whose name differs only in its spelling, and"
-                            + " may take both for the same. Choose another name, or give the adapter a normaliser");
+        if (!lookAlikes(shape, key).isEmpty()) {
+            throw new BackendRefusedException(node + ": the system has an entry with a very similar name, and may take both for the same."
+                    + " Choose another name, or give the adapter a normaliser");
         }
     }
 
-    /**
-     * Returns an entry that is not the target's, and whose keys differ from these only in their letter case, blanks or final dots. A
-     * normaliser says what the system takes for the same, so with one there is none.
-     */
-    Optional<JsonNode> lookAlike(Shape shape, ObjectKey key) throws BackendException {
-        if (shape.functions().normalize != null) {
-            return Optional.empty();
+    /** Returns an entry with a similar name that no target has. */
+    Optional<JsonNode> strayTwin(Shape shape, ObjectKey key) throws BackendException {
+        return lookAlikes(shape, key).entrySet().stream()
+                .filter(other -> context.owner(other.getKey()).isEmpty())
+                .map(Map.Entry::getValue)
+                .findFirst();
+    }
+
+    /** A normaliser says what the system takes for the same, so with one there are none. */
+    private Map<ObjectKey, JsonNode> lookAlikes(Shape shape, ObjectKey key) throws BackendException {
+        Map<ObjectKey, JsonNode> found = new HashMap<>();
+        if (shape.functions().normalize == null) {
+            List<String> values = EntryObjects.values(shape, key);
+            List<String> parents = values.subList(0, shape.parentKeys());
+            Readings.Listing listing = system.recentList(shape, parents);
+            for (List<String> other : listing.alike(values.subList(parents.size(), values.size()))) {
+                found.put(EntryObjects.key(key.kind(), system.address, EntryObjects.joined(parents, other)), requireNonNull(listing.entries().get(other)));
+            }
+            found.remove(key);
         }
-        List<String> values = EntryObjects.values(shape, key);
-        List<String> parents = values.subList(0, shape.parentKeys());
-        List<String> own = values.subList(parents.size(), values.size());
-        Readings.Listing listing = system.recentList(shape, parents);
-        return listing.alike(own).stream()
-                .filter(other -> !other.equals(own)
-                        && !system.owns(
-                                EntryObjects.key(key.kind(), system.address, EntryObjects.joined(parents, other))))
-                .findFirst()
-                .map(listing.entries()::get);
+        return found;
     }
 }

@@ -4,12 +4,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Lists;
 import com.google.common.collect.Multimaps;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.entries.EntryModel.Shape;
 import dev.trimtab.adapter.kit.objects.ObjectKey;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.TargetId;
+import java.nio.charset.StandardCharsets;
 import java.text.Normalizer;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -20,6 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +40,9 @@ final class Readings {
 
     /** The entries of one read by their identities, in the system's order. */
     static final class Listing {
+        /** PostgreSQL silently cuts a longer name to this length. */
+        private static final int SHORTENED_BYTES = 63;
+
         static final Listing NONE = new Listing(Map.of());
 
         private final Map<List<String>, JsonNode> entries;
@@ -51,9 +57,16 @@ final class Readings {
             return entries;
         }
 
-        /** The identities that many systems would take for this one. */
+        /** The identities that many systems would take for this one: in another letter case, without blanks or final dots, or shortened. */
         List<List<String>> alike(List<String> identity) {
-            return byPlainName.get().get(plain(identity));
+            return Stream.of(identity, Lists.transform(identity, Listing::shortened))
+                    .flatMap(form -> byPlainName.get().get(plain(form)).stream())
+                    .toList();
+        }
+
+        private static String shortened(String value) {
+            byte[] bytes = value.getBytes(StandardCharsets.UTF_8);
+            return new String(bytes, 0, Math.min(bytes.length, SHORTENED_BYTES), StandardCharsets.UTF_8).replace("\uFFFD", "");
         }
 
         private static List<String> plain(List<String> identity) {

@@ -139,6 +139,11 @@ final class ChangeApplier {
             if (change.awaitsRead()) {
                 var _ = sendSuspensions(target, change, wanted);
             }
+            if (e.isUnfinished() && previous != null && before != null) {
+                // The repetition of this change must still know which refusals are old.
+                refused.put(target, previous);
+                failed.put(target, before);
+            }
             throw e;
         } catch (BackendRefusedException e) {
             boolean hasSuspended = sendSuspensions(target, change, wanted);

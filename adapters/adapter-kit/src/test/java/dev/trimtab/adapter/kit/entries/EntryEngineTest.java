@@ -107,6 +107,7 @@ class EntryEngineTest {
         assertThatThrownBy(() -> shelf.apply(A))
                 .isInstanceOf(BackendRefusedException.class)
                 .hasMessageContaining("has not listed it");
+        assertThatThrownBy(() -> shelf.apply(A)).hasMessageContaining("has not listed it");
 
         shelf.apply("");
         assertThat(shelf.calls).containsExactly("write a");
@@ -263,6 +264,8 @@ class EntryEngineTest {
 
         shelf.backend.apply(LAB, shelf.of(A), ChangeInfo.NONE.takingOver(shelf.effects("", A)));
         assertThat(shelf.effects(A, "")).isEmpty();
+        assertThat(shelf.backend.forecast(LAB, shelf.of(A), shelf.of(""), false).warnings())
+                .containsExactly("/box[name=a] stays in the system, because the adapter has not created it");
         shelf.apply("");
 
         assertThat(shelf.calls).containsExactly("write a");
@@ -548,6 +551,76 @@ class EntryEngineTest {
 
         assertThat(shelf.calls).isEqualTo(corrects ? List.of("write a", "write b") : List.of());
         assertThat(shelf.drift(next)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Theirs", "refused"})
+    void nestedEntryOfARefusedParentIsNotWritten(String parent) throws Exception {
+        List<ObjectNode> items = new ArrayList<>();
+        shelf.start(shelf.boxes(), Entries.of("/shelf:box/item", _ -> items, (_, item) -> items.add(item), (_, item) -> items.remove(item)));
+        shelf.plant("{'name':'theirs'}");
+        shelf.onWrite = (_, _) -> {
+            throw new BackendRefusedException("it exists");
+        };
+
+        assertThatThrownBy(() -> shelf.apply("{'name':'" + parent + "','item':[{'name':'x','kind':'y'}]}")).isInstanceOf(BackendRefusedException.class);
+
+        assertThat(items).isEmpty();
+    }
+
+    @Test
+    void deletionWaitsWhileAListHasLostAllItsEntriesAndItsUndoWritesNothing() throws Exception {
+        String locked = "{'name':'a','password':'p'}";
+        shelf.onWrite = (_, box) -> shelf.boxes.put("a", box.without("password"));
+        shelf.report(locked);
+        for (String next : List.of(locked, "")) {
+            shelf.boxes.clear();
+            assertThatThrownBy(() -> shelf.report("")).hasMessageContaining("is empty");
+            shelf.plant("{'name':'a'}");
+            shelf.report(next);
+        }
+
+        assertThat(shelf.calls).containsExactly("write a", "delete a");
+    }
+
+    @Test
+    void updateKeepsWhatOthersHaveSetInLeavesThatAreNotConfigured() throws Exception {
+        shelf.apply("{'name':'a','size':1}");
+        shelf.box("a").put("colour", "blue").put("password", "hash");
+
+        shelf.apply("{'name':'a'}");
+
+        assertThat(shelf.box("a")).hasToString("{\"name\":\"a\",\"colour\":\"blue\"}");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"%sx", "N%.62s"})
+    void nameThatMayBeShortenedOrRespelledToAnOwnOneIsNotWritten(String form) throws Exception {
+        String name = "n".repeat(63);
+        shelf.apply("{'name':'" + name + "'}");
+
+        assertThatThrownBy(() -> shelf.apply("{'name':'" + form.formatted(name) + "'}")).hasMessageContaining("normaliser");
+
+        assertThat(shelf.calls).containsExactly("write " + name);
+    }
+
+    @Test
+    void laterDeletionDoesNotWaitForARefusedOneEvenIfItIsUnfinishedAtFirst() throws Exception {
+        shelf.apply(A + "," + B);
+        shelf.onDelete = (_, box) -> {
+            if (box.path("name").asText().equals("b")) {
+                throw new BackendRefusedException("in use");
+            }
+            shelf.boxes.remove("a");
+        };
+        assertThatThrownBy(() -> shelf.apply(A)).hasMessageContaining("in use");
+        shelf.onWrite = (_, _) -> {};
+        assertUnfinished("{'name':'c'}");
+        shelf.plant("{'name':'c'}");
+
+        assertThatThrownBy(() -> shelf.apply("{'name':'c'}")).hasMessageContaining("in use");
+
+        assertThat(shelf.boxes).containsOnlyKeys("b", "c");
     }
 
     @Test
