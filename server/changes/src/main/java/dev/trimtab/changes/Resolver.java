@@ -3,6 +3,7 @@ package dev.trimtab.changes;
 import com.google.common.collect.Streams;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Mistake;
@@ -35,7 +36,15 @@ record Resolver(Kernel kernel, ChangeSets sets, WayBack wayBack, ImportFirst imp
                 requireNoIdleDelete(change, operations, imports == null ? _ -> false : imports);
                 yield plain(change, change.command(operations, expected).withLineages(lineages), imports);
             }
-            case What.OfServer(Command command, var imports) -> plain(change, command, imports);
+            case What.OfServer(Command command, var imports) -> {
+                // Files and undos state a configuration. Only a workflow's own step asks for a delete.
+                if (command.is(Source.Trait.REQUESTS_APPROVAL)
+                        && !command.is(Source.Trait.FROM_FILES)
+                        && !command.is(Source.Trait.UNDO)) {
+                    requireNoIdleDelete(change, command.operations(), imports == null ? _ -> false : imports);
+                }
+                yield plain(change, command, imports);
+            }
             case What.Transaction transaction -> transaction(change, transaction);
             case What.Back back -> back(change, back);
         };

@@ -89,7 +89,10 @@ record EntryBackend(EntryEngine engine, EntryModel model, Runnable onClose) impl
     @Override
     public Forecast forecast(TargetId target, Configuration before, Configuration after, boolean isUndo) {
         prepare(target, before, after);
-        return new Forecast(model.unsent(before.json()), model.unsent(after.json()), engine.objects.forecast(target, before, after, isUndo).warnings());
+        return new Forecast(
+                model.unsent(before.json()),
+                model.unsent(after.json()),
+                engine.objects.forecast(target, before, after, isUndo).warnings());
     }
 
     @Override

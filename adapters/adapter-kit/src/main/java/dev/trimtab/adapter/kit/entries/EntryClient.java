@@ -256,12 +256,15 @@ final class EntryClient implements SystemClient {
     @Override
     public List<String> warnings(List<ObjectChange> changes) {
         List<Path> released = changes.stream()
-                .flatMap(change -> change instanceof ObjectChange.Released(WantedObject object) ? Stream.of(object.origin()) : Stream.empty())
+                .flatMap(change -> change instanceof ObjectChange.Released(WantedObject object)
+                        ? Stream.of(object.origin())
+                        : Stream.empty())
                 .toList();
         return switch (released.size()) {
             case 0 -> List.of();
             case 1 -> List.of(released.getFirst() + " stays in the system, because the adapter has not created it");
-            default -> List.of(released.size() + " entries stay in the system, because the adapter has not created them");
+            default ->
+                List.of(released.size() + " entries stay in the system, because the adapter has not created them");
         };
     }
 

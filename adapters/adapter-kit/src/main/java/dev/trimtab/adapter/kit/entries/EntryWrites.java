@@ -165,7 +165,13 @@ final class EntryWrites {
                 if (shown != null && earlier == null && hasAlready(shape, key, written, accepted, shown)) {
                     sent.put(key, new Sent(body, written, shown, Instant.MIN, false));
                 } else {
-                    send(shape, key, accepted == null || shown == null ? written : EntryObjects.withUnmanaged(shape, accepted, written, shown), accepted != null);
+                    send(
+                            shape,
+                            key,
+                            accepted == null || shown == null
+                                    ? written
+                                    : EntryObjects.withUnmanaged(shape, accepted, written, shown),
+                            accepted != null);
                     sent.put(key, new Sent(body, written, shown, clock.instant(), settled.equals(Optional.of(body))));
                 }
             }
@@ -180,7 +186,8 @@ final class EntryWrites {
 
         /** Only a parent that the system lists under its own name is known to be no other entry. */
         private void requireParent(Shape shape, ObjectKey key) throws BackendException {
-            ObjectKey parent = system.parent(shape, EntryObjects.parents(shape, key)).orElse(null);
+            ObjectKey parent =
+                    system.parent(shape, EntryObjects.parents(shape, key)).orElse(null);
             if (parent == null) {
                 return;
             }
@@ -193,8 +200,8 @@ final class EntryWrites {
             }
             throw isWritten
                     ? notShownYet(parent)
-                    : new BackendRefusedException(
-                            system.name(key) + ": the entry around it is missing, was refused, or is not this target's");
+                    : new BackendRefusedException(system.name(key)
+                            + ": the entry around it is missing, was refused, or is not this target's");
         }
 
         private void requireName(Shape shape, ObjectKey key) throws BackendException {
@@ -228,7 +235,8 @@ final class EntryWrites {
             }
             if (isOverdue(earlier, LISTING)) {
                 sent.remove(key);
-                String refusal = system.name(key) + ": the system has accepted the entry, but has not" + " listed it for two minutes. The adapter's read must return it with the same keys";
+                String refusal = system.name(key) + ": the system has accepted the entry, but has not"
+                        + " listed it for two minutes. The adapter's read must return it with the same keys";
                 unlisted.put(key, refusal);
                 throw new BackendRefusedException(refusal);
             }

@@ -41,8 +41,9 @@ record NewEntries(TargetSystem system, ClientContext context) {
     /** Refuses a name that the system may take for that of another entry. */
     void requireOwnName(Shape shape, ObjectKey key, String node) throws BackendException {
         if (!lookAlikes(shape, key).isEmpty()) {
-            throw new BackendRefusedException(node + ": the system has an entry with a very similar name, and may take both for the same."
-                    + " Choose another name, or give the adapter a normaliser");
+            throw new BackendRefusedException(
+                    node + ": the system has an entry with a very similar name, and may take both for the same."
+                            + " Choose another name, or give the adapter a normaliser");
         }
     }
 
@@ -62,7 +63,9 @@ record NewEntries(TargetSystem system, ClientContext context) {
             List<String> parents = values.subList(0, shape.parentKeys());
             Readings.Listing listing = system.recentList(shape, parents);
             for (List<String> other : listing.alike(values.subList(parents.size(), values.size()))) {
-                found.put(EntryObjects.key(key.kind(), system.address, EntryObjects.joined(parents, other)), requireNonNull(listing.entries().get(other)));
+                found.put(
+                        EntryObjects.key(key.kind(), system.address, EntryObjects.joined(parents, other)),
+                        requireNonNull(listing.entries().get(other)));
             }
             found.remove(key);
         }

@@ -66,7 +66,8 @@ final class Readings {
 
         private static String shortened(String value) {
             byte[] bytes = value.getBytes(StandardCharsets.UTF_8);
-            return new String(bytes, 0, Math.min(bytes.length, SHORTENED_BYTES), StandardCharsets.UTF_8).replace("\uFFFD", "");
+            return new String(bytes, 0, Math.min(bytes.length, SHORTENED_BYTES), StandardCharsets.UTF_8)
+                    .replace("\uFFFD", "");
         }
 
         private static List<String> plain(List<String> identity) {

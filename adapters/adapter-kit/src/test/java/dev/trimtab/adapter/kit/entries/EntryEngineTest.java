@@ -557,13 +557,17 @@ class EntryEngineTest {
     @ValueSource(strings = {"Theirs", "refused"})
     void nestedEntryOfARefusedParentIsNotWritten(String parent) throws Exception {
         List<ObjectNode> items = new ArrayList<>();
-        shelf.start(shelf.boxes(), Entries.of("/shelf:box/item", _ -> items, (_, item) -> items.add(item), (_, item) -> items.remove(item)));
+        shelf.start(
+                shelf.boxes(),
+                Entries.of(
+                        "/shelf:box/item", _ -> items, (_, item) -> items.add(item), (_, item) -> items.remove(item)));
         shelf.plant("{'name':'theirs'}");
         shelf.onWrite = (_, _) -> {
             throw new BackendRefusedException("it exists");
         };
 
-        assertThatThrownBy(() -> shelf.apply("{'name':'" + parent + "','item':[{'name':'x','kind':'y'}]}")).isInstanceOf(BackendRefusedException.class);
+        assertThatThrownBy(() -> shelf.apply("{'name':'" + parent + "','item':[{'name':'x','kind':'y'}]}"))
+                .isInstanceOf(BackendRefusedException.class);
 
         assertThat(items).isEmpty();
     }
@@ -599,7 +603,8 @@ class EntryEngineTest {
         String name = "n".repeat(63);
         shelf.apply("{'name':'" + name + "'}");
 
-        assertThatThrownBy(() -> shelf.apply("{'name':'" + form.formatted(name) + "'}")).hasMessageContaining("normaliser");
+        assertThatThrownBy(() -> shelf.apply("{'name':'" + form.formatted(name) + "'}"))
+                .hasMessageContaining("normaliser");
 
         assertThat(shelf.calls).containsExactly("write " + name);
     }
