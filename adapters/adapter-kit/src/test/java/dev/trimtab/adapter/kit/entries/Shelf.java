@@ -63,6 +63,7 @@ final class Shelf implements AutoCloseable {
     final FakeContext context;
     private LoadedModel model = MODEL;
 
+    @SuppressWarnings("NullAway.Init") // each test starts the engine with its own lists
     Shelf(java.nio.file.Path folder) {
         this.context = new FakeContext(MODEL, folder);
     }
