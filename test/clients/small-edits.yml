@@ -36,7 +36,10 @@
       failed_when: it is failed or it.changed != item
 
     - name: An account of somebody else is imported and deleted
-      trimtab.control.config: {state: absent, operations: [{path: "/users/user[name=contractor]", import: true}]}
+      trimtab.control.config:
+        state: absent
+        operations: [{path: "/users/user[name=contractor]", import: true}]
+        allow_effects: [delete]
       check_mode: "{{ item[0] }}"
       loop: "{{ rounds }}"
       register: it

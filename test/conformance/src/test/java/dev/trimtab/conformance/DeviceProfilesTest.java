@@ -794,6 +794,11 @@ class DeviceProfilesTest {
                             .asText())
                     .isEqualTo("/ports/port[name=c]");
             assertThat(compared("delete", "/ports/port[name=d]", "")).isEmpty();
+            String importing = body("delete", "/ports/port[name=c]", "").replace("'path'", "'import':true,'path'");
+            assertThat(ok("POST", "/api/v1/transactions?dry-run=true&compare=true", importing)
+                            .path("drift"))
+                    .as("the change imports the entry first")
+                    .isEmpty();
             assertThat(device.inside().configuration(VendorDevice.TARGET).orElseThrow())
                     .contains("1400");
 

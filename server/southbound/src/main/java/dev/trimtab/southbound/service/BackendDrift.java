@@ -64,9 +64,14 @@ public record BackendDrift(Backends backends, ReadService reads) {
      * Compares the backends now at the places that some operations write, and changes nothing.
      *
      * @param changes of the operations' dry run
+     * @param imported the edits of the imports that the dry run has assumed
      * @return only the targets that differ there, or of which that is not known
      */
-    public List<PlaceDrift> at(Principal principal, List<Operation> operations, Map<TargetId, TargetChange> changes) {
+    public List<PlaceDrift> at(
+            Principal principal,
+            List<Operation> operations,
+            Map<TargetId, TargetChange> changes,
+            Map<TargetId, List<Edit>> imported) {
         return operations.stream()
                 .collect(Collectors.groupingBy(Operation::target, TreeMap::new, Collectors.toList()))
                 .entrySet()
@@ -74,13 +79,22 @@ public record BackendDrift(Backends backends, ReadService reads) {
                 .filter(one -> backends.drives(one.getKey()))
                 .gather(Gatherers.mapConcurrent(
                         COMPARED_AT_ONCE,
-                        one -> at(principal, one.getKey(), one.getValue(), changes.get(one.getKey()))))
+                        one -> at(
+                                principal,
+                                one.getKey(),
+                                one.getValue(),
+                                changes.get(one.getKey()),
+                                imported.getOrDefault(one.getKey(), List.of()))))
                 .filter(PlaceDrift::hasFindings)
                 .toList();
     }
 
     private PlaceDrift at(
-            Principal principal, TargetId target, List<Operation> operations, @Nullable TargetChange change) {
+            Principal principal,
+            TargetId target,
+            List<Operation> operations,
+            @Nullable TargetChange change,
+            List<Edit> imported) {
         VisibleTarget visible = reads.find(principal, Action.READ, target).orElse(null);
         if (visible == null) {
             return PlaceDrift.unknown(target, "you may not read the target");
@@ -89,7 +103,8 @@ public record BackendDrift(Backends backends, ReadService reads) {
             return PlaceDrift.unknown(target, "the change gives it another model");
         }
         var places = new WrittenPlaces(visible, operations, change == null ? List.of() : change.edits());
-        return PlaceDrift.of(target, places, visible(visible, backends.drift(target)), places.unmanaged(backends));
+        return PlaceDrift.of(
+                target, places, visible(visible, backends.drift(target)), places.unmanaged(backends, imported));
     }
 
     /** Returns the results of the last comparisons, without asking a backend. */

@@ -124,8 +124,12 @@ final class WrittenPlaces {
         return deleted.stream().anyMatch(new RulePattern(surplus.path())::touchesQuery);
     }
 
-    /** The entries that are deleted here, and that only the device has. No drift check finds those, so this reads the device. */
-    List<Path> unmanaged(AnswerSource devices) {
+    /**
+     * The entries that are deleted here, and that only the device has. No drift check finds those, so this reads the device.
+     *
+     * @param imported what the change imports first, and can therefore delete
+     */
+    List<Path> unmanaged(AnswerSource devices, List<Edit> imported) {
         List<Path> absent = deleted.stream()
                 .filter(path -> !path.isRoot()
                         && (path.hasWildcard() || Nodes.at(present, path).isEmpty()))
@@ -149,6 +153,9 @@ final class WrittenPlaces {
                         .map(entry -> entry.instance().path())
                         .filter(entry -> Nodes.at(present, entry).isEmpty()
                                 && visible.visibility().visible(entry))
+                        .filter(entry -> imported.stream()
+                                .map(Edit::path)
+                                .noneMatch(path -> path.contains(entry) || entry.contains(path)))
                         .distinct()
                         .limit(UNMANAGED_MAX)
                         .toList();

@@ -55,8 +55,7 @@ public record TransactionWrites(ChangeService changes, ChangeCodec codec, IntCon
                     .withUnwatched(nullIfEmpty(plan.unwatched()));
         }
         if (compares) {
-            body = body.withDrift(
-                    codec.previews().drift(call.principal(), answer.trial().operations(), answer.result()));
+            body = body.withDrift(codec.previews().drift(call.principal(), answer));
         }
         ChangeCodec.send(ctx, body);
     }
