@@ -3,6 +3,7 @@ package dev.trimtab.adapter.kit.entries;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.collect.Comparators;
 import dev.trimtab.adapter.kit.AdapterContext;
 import dev.trimtab.adapter.kit.Backend;
 import dev.trimtab.adapter.kit.BackendException;
@@ -46,6 +47,9 @@ import org.jspecify.annotations.Nullable;
  * versions of the model, so that each entry belongs to one of them. The server runs it; an author never needs it. Thread-safe. Source: ADR 243.
  */
 public final class EntryEngine implements AutoCloseable {
+    private static final Duration WAIT_PER_TARGET = Duration.ofMillis(2);
+    private static final Duration WAIT_MAX = Duration.ofSeconds(1);
+
     private static final Pattern NAME = Pattern.compile("[a-z0-9_][a-z0-9._-]{0,39}");
     private static final String STORED_NAME = "client/name";
     private static final String STORED_MODEL = "client/model/";
@@ -183,9 +187,10 @@ public final class EntryEngine implements AutoCloseable {
         });
     }
 
-    /** How many targets share a read. */
-    int sharers() {
-        return system.isPerTarget() ? 1 : Math.max(1, clients.size());
+    /** How long a target waits before a read, so that the other targets of the system can share that read. */
+    Duration sharingWindow() {
+        int others = system.isPerTarget() ? 0 : Math.max(0, clients.size() - 1);
+        return Comparators.min(WAIT_PER_TARGET.multipliedBy(others), WAIT_MAX);
     }
 
     /** Returns the client of a target, for which nothing counts that was read before. */

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import com.google.common.collect.Comparators;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.Configuration;
@@ -23,7 +22,6 @@ import dev.trimtab.adapter.kit.objects.WantedObject;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -36,9 +34,6 @@ import java.util.stream.Stream;
 
 /** Compares the system with a target's configuration, and finds what an import would take. It writes nothing. Thread-safe. */
 record EntryInspector(EntryEngine engine, EntryModel model) implements Inspector, Observer {
-    /** Many targets share a read if each waits so long for each other one, up to a second. */
-    private static final Duration SHARING = Duration.ofMillis(2);
-
     @Override
     public List<Difference> drift(TargetId target, Configuration accepted) throws BackendException {
         return observe(target, accepted);
@@ -92,7 +87,7 @@ record EntryInspector(EntryEngine engine, EntryModel model) implements Inspector
 
     private void awaitOthers() throws BackendUnavailableException {
         try {
-            Thread.sleep(Comparators.min(SHARING.multipliedBy(engine.sharers() - 1), Duration.ofSeconds(1)));
+            Thread.sleep(engine.sharingWindow());
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new BackendUnavailableException("the adapter stops");

@@ -75,9 +75,10 @@ final class Ledgers {
 
     /** From now on, an object that a system has is not taken over from another instance of the adapter. Returns the way to leave. */
     Runnable join(Siblings siblings) {
-        Predicate<ObjectKey> has = key -> owning(key)
-                .filter(ledger -> ledger.knows(key) && !ledger.isGone(key))
-                .isPresent();
+        Predicate<Object> has = asked -> asked instanceof ObjectKey key
+                && owning(key)
+                        .filter(ledger -> ledger.knows(key) && !ledger.isGone(key))
+                        .isPresent();
         isOfSiblings = key -> siblings.anotherHas(key, has);
         return siblings.add(has);
     }

@@ -5,11 +5,12 @@ import static dev.trimtab.contract.Dtos.nullIfEmpty;
 import static dev.trimtab.contract.Dtos.raw;
 import static dev.trimtab.contract.Dtos.word;
 
-import dev.trimtab.changes.Answer;
 import dev.trimtab.contract.common.ApiOverwriteDto;
 import dev.trimtab.contract.common.ApiPlaceDriftDto;
 import dev.trimtab.contract.common.ApiPreviewDto;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
@@ -64,14 +65,10 @@ public record PreviewJson(BackendService backends) {
     }
 
     /** The drift at the places of a dry run's operations; null for none. */
-    @Nullable List<ApiPlaceDriftDto> drift(Principal principal, Answer tried) {
+    @Nullable List<ApiPlaceDriftDto> drift(
+            Principal principal, List<Operation> operations, CommitResult tried, Map<TargetId, List<Edit>> imported) {
         return nullIfEmpty(each(
-                backends.drift()
-                        .at(
-                                principal,
-                                tried.trial().operations(),
-                                tried.result().targets(),
-                                tried.trial().imported()),
+                backends.drift().at(principal, operations, tried.targets(), imported),
                 one -> new ApiPlaceDriftDto(one.target().value(), TransactionJson.edits(one.edits()))
                         .withUnmanaged(nullIfEmpty(each(one.unmanaged(), Path::toString)))
                         .withUnknown(nullIfEmpty(one.unknown()))));

@@ -55,7 +55,12 @@ public record TransactionWrites(ChangeService changes, ChangeCodec codec, IntCon
                     .withUnwatched(nullIfEmpty(plan.unwatched()));
         }
         if (compares) {
-            body = body.withDrift(codec.previews().drift(call.principal(), answer));
+            body = body.withDrift(codec.previews()
+                    .drift(
+                            call.principal(),
+                            answer.trial().operations(),
+                            answer.result(),
+                            answer.trial().imported()));
         }
         ChangeCodec.send(ctx, body);
     }
