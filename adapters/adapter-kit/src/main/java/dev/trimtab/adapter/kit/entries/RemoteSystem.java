@@ -83,6 +83,10 @@ public final class RemoteSystem implements EntrySystem {
         return description.getListsList().stream().map(this::functions).toList();
     }
 
+    /** Closes nothing, because each connection belongs to its target. */
+    @Override
+    public void close() {}
+
     private Entries functions(dev.trimtab.proto.adapter.v1.EntryList list) {
         String path = list.getPath();
         Entries functions = Entries.of(
