@@ -79,7 +79,10 @@ final class HistoryTest {
                                 List.of(),
                                 List.of(edit),
                                 List.of(new DeviceVersion.Author(user, "192.0.2.50")),
-                                false));
+                                false,
+                                false,
+                                "",
+                                List.of()));
         var _ = nextMillisecond();
     }
 

@@ -27,6 +27,7 @@ final class ConnectionPathCheck implements AdmissionCheck {
                     .flatMap(one -> Stream.of(
                             one.drift().strictPaths(),
                             one.drift().hashedPaths(),
+                            one.drift().notCompared(),
                             one.telemetry().paths()))
                     .flatMap(List::stream)
                     .toList();

@@ -25,8 +25,10 @@ public record Append(
         byte[] payload,
         List<RecordChange> records,
         boolean isUrgent) {
-    /** The id of all appends to the archive. It is in the log, so it never changes. */
-    private static final UUID OF_ARCHIVE = new UUID(0, 1);
+    /** The ids of all appends to the archive. They are in the log, so they never change. */
+    private static final UUID OF_VERSION = new UUID(0, 1);
+
+    static final UUID OF_TEXT = new UUID(0, 2);
 
     public Append {
         bases = Collections.unmodifiableMap(new TreeMap<>(bases));
@@ -50,12 +52,12 @@ public record Append(
     }
 
     /** Returns an entry for the {@link ArchiveLog}. It names its target in {@code reads}, and depends on no state. */
-    public static Append ofArchive(TargetId target, byte[] payload) {
-        return new Append(OF_ARCHIVE, Map.of(), Map.of(target, Base.NONE), payload);
+    public static Append ofArchive(ArchiveLog.Series series, byte[] payload) {
+        return new Append(series.isText() ? OF_TEXT : OF_VERSION, Map.of(), Map.of(series.target(), Base.NONE), payload);
     }
 
     boolean isOfArchive() {
-        return id.equals(OF_ARCHIVE) && bases.isEmpty();
+        return (id.equals(OF_VERSION) || id.equals(OF_TEXT)) && bases.isEmpty();
     }
 
     /** Whether it is written although the disk is too full for other changes: it is urgent, or only removes records. */

@@ -14,7 +14,8 @@ import java.util.function.Consumer;
 
 /** The part of the {@link StoreState} that numbers the entries of the {@link ArchiveLog}. It grows with the targets only. Not thread-safe. */
 public final class ArchiveState {
-    private final Map<TargetId, Head> heads = new HashMap<>();
+    private final Map<TargetId, Head> versions = new HashMap<>();
+    private final Map<TargetId, Head> texts = new HashMap<>();
     private long lastIndex;
     private Consumer<LoggedTransaction> log = _ -> {
         throw new IllegalStateException("the archive has no place for its entries");
@@ -31,6 +32,7 @@ public final class ArchiveState {
     /** Takes an {@link Append#ofArchive}. */
     CommitOutcome append(Append append) {
         TargetId target = Iterables.getOnlyElement(append.reads().keySet());
+        Map<TargetId, Head> heads = append.id().equals(Append.OF_TEXT) ? texts : versions;
         Head before = heads.get(target);
         Head head = before == null ? new Head(1, new Trail()) : new Head(before.count + 1, before.trail);
         heads.put(target, head);
@@ -47,13 +49,24 @@ public final class ArchiveState {
     }
 
     /** See {@link ArchiveLog#newest}. */
-    public long newest(TargetId target) {
-        Head head = heads.get(target);
+    public long newest(ArchiveLog.Series series) {
+        Head head = (series.isText() ? texts : versions).get(series.target());
         return head == null ? 0 : head.trail.newest();
+    }
+
+    boolean hasTexts() {
+        return !texts.isEmpty();
     }
 
     void writeTo(DataOutput out) throws IOException {
         out.writeLong(lastIndex);
+        write(versions, out);
+        if (hasTexts()) {
+            write(texts, out);
+        }
+    }
+
+    private static void write(Map<TargetId, Head> heads, DataOutput out) throws IOException {
         StoreFormat.writeList(List.copyOf(new TreeMap<>(heads).entrySet()), out, (head, to) -> {
             to.writeUTF(head.getKey().value());
             to.writeLong(head.getValue().count);
@@ -61,8 +74,15 @@ public final class ArchiveState {
         });
     }
 
-    void readFrom(DataInput in) throws IOException {
+    void readFrom(DataInput in, boolean hasTexts) throws IOException {
         lastIndex = in.readLong();
+        read(versions, in);
+        if (hasTexts) {
+            read(texts, in);
+        }
+    }
+
+    private static void read(Map<TargetId, Head> heads, DataInput in) throws IOException {
         StoreFormat.readList(
                         in,
                         from -> Map.entry(

@@ -1,9 +1,10 @@
 package dev.trimtab.core.log;
 
-import dev.trimtab.model.TargetId;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** The archive of an {@link InMemoryConfigStore}. */
 final class InMemoryArchive implements ArchiveLog {
@@ -20,8 +21,8 @@ final class InMemoryArchive implements ArchiveLog {
     }
 
     @Override
-    public synchronized void append(TargetId target, byte[] payload) {
-        var _ = state.append(Append.ofArchive(target, payload));
+    public synchronized void append(Series series, byte[] payload) {
+        var _ = state.append(Append.ofArchive(series, payload));
     }
 
     @Override
@@ -30,8 +31,8 @@ final class InMemoryArchive implements ArchiveLog {
     }
 
     @Override
-    public synchronized long newest(TargetId target) {
-        return state.newest(target);
+    public synchronized long newest(Series series) {
+        return state.newest(series);
     }
 
     @Override
@@ -48,8 +49,14 @@ final class InMemoryArchive implements ArchiveLog {
     }
 
     @Override
-    public synchronized List<CommittedTransaction> before(TargetId target, long index, int max) {
-        return TargetHistory.before(target, state.newest(target), index, max, log::get);
+    public synchronized List<CommittedTransaction> before(Series series, long index, int max) {
+        return TargetHistory.before(series.target(), state.newest(series), index, max, log::get);
+    }
+
+    @Override
+    public synchronized Optional<CommittedTransaction> newestWhere(
+            Series series, Predicate<CommittedTransaction> isEarly) {
+        return TargetHistory.newestWhere(series.target(), state.newest(series), isEarly, log::get);
     }
 
     @Override

@@ -31,6 +31,8 @@ public final class StoreState {
 
     /** Followed by the archive, and by the jumps if there are any. It is written once the archive has an entry. */
     private static final int FORMAT_WITH_ARCHIVE = 6;
+    /** The same, once the archive has a device's own text. */
+    private static final int FORMAT_WITH_TEXTS = 7;
 
     private final Consumer<LoggedTransaction> log;
     private final ArchiveState archive = new ArchiveState();
@@ -195,7 +197,8 @@ public final class StoreState {
     public void writeTo(DataOutput out) throws IOException {
         boolean hasJumps = jumps.newest() > 0;
         boolean hasArchive = archive.lastIndex() > 0;
-        out.writeInt(hasArchive ? FORMAT_WITH_ARCHIVE : hasJumps ? FORMAT_WITH_JUMPS : FORMAT);
+        int withArchive = archive.hasTexts() ? FORMAT_WITH_TEXTS : FORMAT_WITH_ARCHIVE;
+        out.writeInt(hasArchive ? withArchive : hasJumps ? FORMAT_WITH_JUMPS : FORMAT);
         out.writeLong(lastIndex);
         StoreFormat.writeBases(new TreeMap<>(present), out);
         StoreFormat.writeList(List.copyOf(new TreeMap<>(trails).entrySet()), out, (trail, to) -> {
@@ -227,9 +230,9 @@ public final class StoreState {
     public static StoreState readFrom(DataInput in, Consumer<LoggedTransaction> log) throws IOException {
         int format = in.readInt();
         var state = new StoreState(log);
-        if (format < FORMAT || format > FORMAT_WITH_ARCHIVE) {
+        if (format < FORMAT || format > FORMAT_WITH_TEXTS) {
             throw new IOException(
-                    "state of format " + format + ", this version reads " + FORMAT + " to " + FORMAT_WITH_ARCHIVE);
+                    "state of format " + format + ", this version reads " + FORMAT + " to " + FORMAT_WITH_TEXTS);
         }
         state.lastIndex = in.readLong();
         state.present.putAll(StoreFormat.readBases(in));
@@ -241,8 +244,8 @@ public final class StoreState {
         state.answers.readHeld(in);
         state.records.readFrom(in);
         boolean hasJumps = format == FORMAT_WITH_JUMPS;
-        if (format == FORMAT_WITH_ARCHIVE) {
-            state.archive.readFrom(in);
+        if (format >= FORMAT_WITH_ARCHIVE) {
+            state.archive.readFrom(in, format == FORMAT_WITH_TEXTS);
             hasJumps = in.readBoolean();
         }
         state.jumps = hasJumps ? Jumps.readFrom(in) : Jumps.NONE;

@@ -4,7 +4,9 @@ import dev.trimtab.model.TargetId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.LongFunction;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Follows the changes of one target back through the log, past those of others. */
@@ -38,6 +40,31 @@ public final class TargetHistory {
             logged = found.size() < max ? at(previous, log) : null;
         }
         return found;
+    }
+
+    /**
+     * Finds the newest change that a test accepts, in few steps. The test must accept all earlier changes too.
+     *
+     * @param log the transaction at an index, null for one that is deleted; asked in any order
+     */
+    public static Optional<CommittedTransaction> newestWhere(
+            TargetId target,
+            long newest,
+            Predicate<CommittedTransaction> isEarly,
+            LongFunction<@Nullable LoggedTransaction> log) {
+        LoggedTransaction logged = at(newest, log);
+        long early = 0;
+        while (logged != null && !isEarly.test(logged.transaction())) {
+            Earlier way = Objects.requireNonNull(logged.earlier().get(target));
+            LoggedTransaction far = way.jump() > early ? at(way.jump(), log) : null;
+            if (far == null || isEarly.test(far.transaction())) {
+                early = Math.max(early, way.jump());
+                logged = at(way.previous(), log);
+            } else {
+                logged = far;
+            }
+        }
+        return Optional.ofNullable(logged).map(LoggedTransaction::transaction);
     }
 
     private static @Nullable LoggedTransaction at(long index, LongFunction<@Nullable LoggedTransaction> log) {

@@ -162,6 +162,7 @@ public record ConnectionSettings(
      * @param strictPaths where additions by others to our entries and ordered lists are drift
      * @param hashedPaths the leaves that the device stores in another form, beside those that the model marks
      * @param isArchived whether the versions of a device's whole configuration are kept
+     * @param notCompared the values that change by themselves, beside those that the archive recognises
      */
     public record Drift(
             Policy policy,
@@ -170,7 +171,8 @@ public record ConnectionSettings(
             List<RulePattern> strictPaths,
             List<RulePattern> hashedPaths,
             Events events,
-            boolean isArchived) {
+            boolean isArchived,
+            List<RulePattern> notCompared) {
         public static final Drift DEFAULT = new Drift(Policy.CORRECT, Duration.ofMinutes(5));
 
         public Drift(Policy policy, Duration interval) {
@@ -184,7 +186,7 @@ public record ConnectionSettings(
                 List<RulePattern> strictPaths,
                 List<RulePattern> hashedPaths,
                 Events events) {
-            this(policy, interval, readsBack, strictPaths, hashedPaths, events, false);
+            this(policy, interval, readsBack, strictPaths, hashedPaths, events, false, List.of());
         }
 
         public boolean isStrict(Path node) {

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.trimtab.core.command.IdempotencyKey;
 import dev.trimtab.core.command.TargetChange;
+import dev.trimtab.core.log.ArchiveLog.Series;
 import dev.trimtab.core.log.history.SecretEraser;
 import dev.trimtab.core.log.history.Transaction;
 import dev.trimtab.core.log.history.TransactionCodec;
@@ -448,15 +449,15 @@ public interface ConfigStoreContract {
         long last = archive.lastIndex();
         byte[] large = new byte[100_000];
 
-        archive.append(LEAF_1, new byte[] {1});
-        archive.append(LEAF_2, large);
-        archive.append(LEAF_1, new byte[] {3});
+        archive.append(Series.versions(LEAF_1), new byte[] {1});
+        archive.append(Series.versions(LEAF_2), large);
+        archive.append(Series.versions(LEAF_1), new byte[] {3});
 
-        assertThat(archive.before(LEAF_1, Long.MAX_VALUE, 2))
+        assertThat(archive.before(Series.versions(LEAF_1), Long.MAX_VALUE, 2))
                 .extracting(CommittedTransaction::index)
                 .containsExactly(last + 3, last + 1);
         assertThat(archive.read(last + 2, 1).getFirst().payload()).isEqualTo(large);
-        assertThat(archive.newest(LEAF_2)).isEqualTo(last + 2);
+        assertThat(archive.newest(Series.versions(LEAF_2))).isEqualTo(last + 2);
         assertThat(store().lastIndex()).isEqualTo(transactions);
     }
 }

@@ -18,10 +18,9 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The archived versions of devices. The reader's present rights apply to them as they do to the configuration. Thread-safe. Source: ADR 200. */
+/** The archived versions of devices. The reader's present rights apply to them as they do to the configuration. Thread-safe. Source: ADR 244. */
 public record ArchiveService(Kernel kernel) {
     /** Most versions that are examined for one page of all targets. */
     private static final int EXAMINED_MAX = 5000;
@@ -47,8 +46,7 @@ public record ArchiveService(Kernel kernel) {
         for (int examined = 0; examined < EXAMINED_MAX && found.size() < max && all.hasNext(); examined++) {
             DeviceVersion version = all.next();
             next = version.index();
-            if (version.kind() != DeviceVersion.Kind.RENEWED
-                    && kernel.targets().settings(version.target()).isPresent()
+            if (kernel.targets().settings(version.target()).isPresent()
                     && version.transaction() >= addedBy(version.target())
                     && kernel.authorizer()
                             .decide(reader, Action.READ, version.target())
@@ -62,14 +60,14 @@ public record ArchiveService(Kernel kernel) {
     /** The versions of one target. Fails with {@code NotFound} if the principal may not read it. */
     public Page versions(Principal reader, TargetId target, Range range, long before, int max) {
         var _ = kernel.reads().read(reader, Action.READ, target);
-        List<DeviceVersion> found = originals(target, before)
+        List<DeviceVersion> found = archive().of(target, addedBy(target), before)
                 .dropWhile(version -> !version.time().isBefore(range.until()))
                 .takeWhile(version -> !version.time().isBefore(range.since()))
                 .limit(max + 1L)
                 .toList();
         return new Page(
                 found.stream().limit(max).map(one -> seenBy(reader, one)).toList(),
-                found.size() > max ? found.get(max - 1).index() : 0);
+                found.size() > max ? found.get(max).index() + 1 : 0);
     }
 
     /**
@@ -83,31 +81,14 @@ public record ArchiveService(Kernel kernel) {
 
     /** Returns the time of a target's oldest version, if none is as old as a time. */
     public Optional<Instant> beginAfter(TargetId target, Instant time) {
-        DeviceVersion oldest = null;
-        for (var all = archive().of(target, addedBy(target), Long.MAX_VALUE).iterator(); all.hasNext(); ) {
-            oldest = all.next();
-            Instant previous = oldest.previous();
-            if (!oldest.time().isAfter(time) || (previous != null && !previous.isAfter(time))) {
-                return Optional.empty();
-            }
-        }
-        return Optional.ofNullable(oldest).map(DeviceVersion::time);
+        return archive().versionAt(target, addedBy(target), time).isPresent()
+                ? Optional.empty()
+                : archive().after(target, addedBy(target), time).map(DeviceVersion::time);
     }
 
     /** Whether a target has had a version. It reads no file. */
     public boolean hasAny(TargetId target) {
         return archive().stamp(target) != 0;
-    }
-
-    /** Of a renewed version and its original, only the oldest entry that is kept counts. */
-    private Stream<DeviceVersion> originals(TargetId target, long before) {
-        DeviceArchive archive = archive();
-        long added = addedBy(target);
-        return archive.of(target, added, before)
-                .filter(version -> version.kind() != DeviceVersion.Kind.RENEWED
-                        || archive.of(target, added, version.index())
-                                .findFirst()
-                                .isEmpty());
     }
 
     private DeviceVersion seenBy(Principal reader, DeviceVersion version) {

@@ -183,6 +183,9 @@ class ArchiveServiceTest {
                                 ? List.of()
                                 : List.of(new Edit.Put(SIZE, Integer.toString(size), before.toString())),
                         List.of(new DeviceVersion.Author("noc", "192.0.2.50")),
-                        false));
+                        false,
+                        false,
+                        "",
+                        List.of()));
     }
 }

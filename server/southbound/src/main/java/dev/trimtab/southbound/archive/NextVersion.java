@@ -94,7 +94,10 @@ record NextVersion(BackendContext context, DeviceArchive archive, TargetSnapshot
                 named.named().stream()
                         .map(one -> new DeviceVersion.Author(one.user(), one.source()))
                         .toList(),
-                named.hasOthers()));
+                named.hasOthers(),
+                false,
+                "",
+                List.of()));
     }
 
     /** An erasure does not reach the archive, so the secrets that can be erased never enter it. They are added to {@code skipped}. */

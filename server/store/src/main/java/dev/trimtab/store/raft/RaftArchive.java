@@ -3,11 +3,13 @@ package dev.trimtab.store.raft;
 import dev.trimtab.core.log.Append;
 import dev.trimtab.core.log.ArchiveLog;
 import dev.trimtab.core.log.CommittedTransaction;
+import dev.trimtab.core.log.TargetHistory;
 import dev.trimtab.engine.failure.Failure;
-import dev.trimtab.model.TargetId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 
 /** The archive of a {@link RaftConfigStore}. Its entries go through the same Raft log as the transactions, and into files of their own. */
 record RaftArchive(RaftConfigStore store, ReplicatedLog log, Replica replica) implements ArchiveLog {
@@ -19,12 +21,12 @@ record RaftArchive(RaftConfigStore store, ReplicatedLog log, Replica replica) im
     }
 
     @Override
-    public void append(TargetId target, byte[] payload) {
+    public void append(Series series, byte[] payload) {
         if (!isWritable()) {
             throw new Failure.FailedPrecondition("devices are archived when all nodes of the cluster are upgraded")
                     .asException();
         }
-        store.commit(List.of(Append.ofArchive(target, payload)));
+        store.commit(List.of(Append.ofArchive(series, payload)));
     }
 
     @Override
@@ -33,8 +35,8 @@ record RaftArchive(RaftConfigStore store, ReplicatedLog log, Replica replica) im
     }
 
     @Override
-    public long newest(TargetId target) {
-        return replica.view().read(state -> state.archive().newest(target));
+    public long newest(Series series) {
+        return replica.view().read(state -> state.archive().newest(series));
     }
 
     @Override
@@ -48,8 +50,13 @@ record RaftArchive(RaftConfigStore store, ReplicatedLog log, Replica replica) im
     }
 
     @Override
-    public List<CommittedTransaction> before(TargetId target, long index, int max) {
-        return replica.archive().before(target, newest(target), index, max);
+    public List<CommittedTransaction> before(Series series, long index, int max) {
+        return replica.archive().before(series.target(), newest(series), index, max);
+    }
+
+    @Override
+    public Optional<CommittedTransaction> newestWhere(Series series, Predicate<CommittedTransaction> isEarly) {
+        return TargetHistory.newestWhere(series.target(), newest(series), isEarly, replica.archive()::logged);
     }
 
     @Override

@@ -542,6 +542,19 @@ final class TransactionFiles implements AutoCloseable {
         }
     }
 
+    /** Returns one transaction with its ways back; null if it is deleted. */
+    @Nullable LoggedTransaction logged(long index) {
+        replacing.readLock().lock();
+        try {
+            return segmentOf(index).read(index, index, Long.MAX_VALUE).getFirst();
+        } catch (IOException e) {
+            failUnlessDeleted(index, e);
+            return null;
+        } finally {
+            replacing.readLock().unlock();
+        }
+    }
+
     /** See {@link dev.trimtab.core.log.ConfigStore#partsBefore}. */
     List<TransactionPart> partsBefore(TargetId target, long newest, long index, int max) {
         replacing.readLock().lock();

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.trimtab.core.log.ArchiveLog.Series;
 import dev.trimtab.core.log.ConfigStoreContract;
 import dev.trimtab.core.log.Erasure;
 import dev.trimtab.core.log.encryption.TestKey;
@@ -128,7 +129,7 @@ class ClusterStoreTest implements ConfigStoreContract {
     @Override
     @SuppressWarnings("JUnitMethodInvoked") // the contract's test, once the cluster can pass it
     public void archiveHasEntriesOfAnySizeByTargetAndMakesNoTransaction() {
-        assertThatThrownBy(() -> store().archive().append(LEAF_1, new byte[1]))
+        assertThatThrownBy(() -> store().archive().append(Series.versions(LEAF_1), new byte[1]))
                 .hasMessageContaining("when all nodes of the cluster are upgraded");
         close();
         versionKnown = 6;
@@ -138,10 +139,10 @@ class ClusterStoreTest implements ConfigStoreContract {
         ConfigStoreContract.super.archiveHasEntriesOfAnySizeByTargetAndMakesNoTransaction();
 
         prepareToDelete();
-        store().archive().append(LEAF_2, new byte[] {4});
+        store().archive().append(Series.versions(LEAF_2), new byte[] {4});
         close();
         assertThatCode(this::open).doesNotThrowAnyException();
-        assertThat(store().archive().before(LEAF_2, Long.MAX_VALUE, 9))
+        assertThat(store().archive().before(Series.versions(LEAF_2), Long.MAX_VALUE, 9))
                 .extracting(entry -> entry.payload().length)
                 .containsExactly(1, 100_000);
     }

@@ -55,7 +55,7 @@ public final class ArchiveRetention {
         }
         Instant limit = age.fromOldest(
                 Duration.ofDays(Retention.setting(targets, "days")),
-                () -> VersionCodec.stored(log.read(1, 1).getFirst()));
+                () -> new Entry(log.read(1, 1).getFirst()).stored());
         long kept = Retention.setting(targets, "transactions");
         if (last > kept) { // with less room, renewing one version would make the next one too old
             kept = Math.max(kept, 2L * (targets.all().size() + targets.loading().size()));
@@ -63,14 +63,14 @@ public final class ArchiveRetention {
         int max = 1;
         for (old = Math.max(old, log.firstIndex()); old <= last; max = READ_MAX) {
             for (CommittedTransaction entry : log.read(old, max)) {
-                if (entry.index() > last - kept && VersionCodec.stored(entry).isAfter(limit)) {
+                if (entry.index() > last - kept && new Entry(entry).stored().isAfter(limit)) {
                     return;
                 }
                 if (isNewest(entry)) {
                     if (archive == null) {
                         return;
                     }
-                    archive.renew(entry);
+                    archive.renew(ArchiveLog.Series.of(entry), entry.index());
                 }
                 old = entry.index() + 1;
             }
@@ -78,9 +78,9 @@ public final class ArchiveRetention {
     }
 
     private boolean isNewest(CommittedTransaction entry) {
-        TargetId target = VersionCodec.target(entry);
-        return log.newest(target) == entry.index()
+        TargetId target = ArchiveLog.Series.of(entry).target();
+        return log.newest(ArchiveLog.Series.of(entry)) == entry.index()
                 && targets.settings(target).isPresent()
-                && VersionCodec.decode(entry).transaction() >= addedBy.applyAsLong(target);
+                && new Entry(entry).transaction() >= addedBy.applyAsLong(target);
     }
 }

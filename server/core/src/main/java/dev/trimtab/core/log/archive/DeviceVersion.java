@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * @param ownEdits the part of the difference that the server has made
  * @param deviceEdits the rest of the difference
  * @param authors those whom the device has named for {@code deviceEdits}
+ * @param isDoubted whether it has lost most of the device, and nobody has accepted it
+ * @param login the account that has read the device; empty if that is unknown
+ * @param announced when the device announced edits since the version before
  */
 public record DeviceVersion(
         long index,
@@ -38,20 +41,21 @@ public record DeviceVersion(
         List<Edit> ownEdits,
         List<Edit> deviceEdits,
         List<Author> authors,
-        boolean hasOtherAuthors) {
+        boolean hasOtherAuthors,
+        boolean isDoubted,
+        String login,
+        List<Instant> announced) {
     public DeviceVersion {
         ownEdits = List.copyOf(ownEdits);
         deviceEdits = List.copyOf(deviceEdits);
         authors = List.copyOf(authors);
+        announced = List.copyOf(announced);
     }
 
-    /** The order is stored. */
     public enum Kind {
         /** The first one of its target, or the first with another model. It has no edits. */
         FIRST,
-        CHANGED,
-        /** A copy of a target's newest version, which lets retention delete the file of the original. */
-        RENEWED
+        CHANGED
     }
 
     /** A user of the device, as untrusted text. The source address is empty if the device names none. */
@@ -67,6 +71,9 @@ public record DeviceVersion(
         /** The node does not fit the model that the version is read with. */
         public static final String OTHER_MODEL = "other-model";
 
+        /** The value changes by itself. The version has it, but it is neither compared nor restored. */
+        public static final String RESTLESS = "restless";
+
         public boolean isHashed() {
             return rule.equals(HASHED);
         }
@@ -77,6 +84,7 @@ public record DeviceVersion(
                 case HASHED -> "the device shows only a hash";
                 case WRITE_ONLY -> "write-only secrets are not archived";
                 case OTHER_MODEL -> "it does not fit the target's present model";
+                case RESTLESS -> "it changes by itself";
                 case "secret-key" -> "its key has a secret, and is not marked; see 'trimtab models secrets'";
                 case "masked" -> "the device shows a mask";
                 case "unknown-element" -> "the model does not have it";
@@ -119,7 +127,10 @@ public record DeviceVersion(
             List<Edit> ownEdits,
             List<Edit> deviceEdits,
             List<Author> authors,
-            boolean hasOtherAuthors) {}
+            boolean hasOtherAuthors,
+            boolean isDoubted,
+            String login,
+            List<Instant> announced) {}
 
     /** Returns this version with other edits, such as those that a reader may see. */
     public DeviceVersion withEdits(List<Edit> own, List<Edit> atDevice) {
@@ -136,6 +147,9 @@ public record DeviceVersion(
                 own,
                 atDevice,
                 atDevice.isEmpty() ? List.of() : authors,
-                hasOtherAuthors && !atDevice.isEmpty());
+                hasOtherAuthors && !atDevice.isEmpty(),
+                isDoubted,
+                login,
+                announced);
     }
 }

@@ -1,13 +1,10 @@
 package dev.trimtab.core.log.archive;
 
-import com.google.common.collect.Iterables;
-import dev.trimtab.core.log.CommittedTransaction;
 import dev.trimtab.core.log.StoreFormat;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
-import dev.trimtab.model.TargetId;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
@@ -17,78 +14,41 @@ import java.io.DataInputStream;
 import java.io.DataOutput;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
 
-/**
- * The stored form of a version: a head of fixed size, then its summary and its configuration, each compressed by itself. So a list of versions
- * unpacks no configuration.
- */
+/** The summaries and the bodies of {@linkplain Entry entries}. */
 final class VersionCodec {
-    private static final byte FORMAT = 1;
-    private static final int KIND_AT = 1;
-    private static final int STORED_AT = 2;
-    private static final int HEAD_BYTES = 2 + 3 * Long.BYTES + Integer.BYTES;
-
     private VersionCodec() {}
 
-    private interface Fields {
+    interface Fields {
         void write(DataOutput out) throws IOException;
     }
 
-    /** Compresses a version. Its head is filled by {@link #stamp}. */
-    static byte[] encode(DeviceVersion.Content content) {
-        byte[] summary = packed(out -> writeSummary(content, out));
-        byte[] configuration = packed(out -> {
-            writeText(content.configuration().json(), out);
-            StoreFormat.writeList(content.configuration().skipped(), out, (node, to) -> {
+    interface Reader<T> {
+        T read(DataInputStream in) throws IOException;
+    }
+
+    static byte[] summary(DeviceVersion.Content content) {
+        return packed(out -> writeSummary(content, out));
+    }
+
+    static byte[] body(DeviceVersion.Configuration configuration) {
+        return written(UnaryOperator.identity(), out -> {
+            writeText(configuration.json(), out);
+            StoreFormat.writeList(configuration.skipped(), out, (node, to) -> {
                 writeText(node.path().toString(), to);
                 writeText(node.rule(), to);
             });
         });
-        DeviceVersion.Kind kind = content.previous() == null ? DeviceVersion.Kind.FIRST : DeviceVersion.Kind.CHANGED;
-        return ByteBuffer.allocate(HEAD_BYTES + summary.length + configuration.length)
-                .put(FORMAT)
-                .put(code(kind))
-                .position(HEAD_BYTES - Integer.BYTES)
-                .putInt(summary.length)
-                .put(summary)
-                .put(configuration)
-                .array();
-    }
-
-    static void stamp(byte[] payload, Instant time, long transaction) {
-        ByteBuffer.wrap(payload)
-                .position(STORED_AT)
-                .putLong(time.toEpochMilli())
-                .putLong(time.toEpochMilli())
-                .putLong(transaction);
-    }
-
-    static byte[] renewed(CommittedTransaction entry, Instant now) {
-        return ByteBuffer.wrap(entry.payload().clone())
-                .put(KIND_AT, code(DeviceVersion.Kind.RENEWED))
-                .putLong(STORED_AT, now.toEpochMilli())
-                .array();
-    }
-
-    @SuppressWarnings("EnumOrdinal") // the order of the kinds is the stored format
-    private static byte code(DeviceVersion.Kind kind) {
-        return (byte) kind.ordinal();
-    }
-
-    /** When an entry was written. For a renewed one that is later than the time of its version. */
-    static Instant stored(CommittedTransaction entry) {
-        return Instant.ofEpochMilli(ByteBuffer.wrap(entry.payload()).getLong(STORED_AT));
-    }
-
-    static TargetId target(CommittedTransaction entry) {
-        return Iterables.getOnlyElement(entry.revisions().keySet());
     }
 
     private static void writeSummary(DeviceVersion.Content content, DataOutput out) throws IOException {
@@ -105,50 +65,43 @@ final class VersionCodec {
             writeText(author.source(), to);
         });
         out.writeBoolean(content.hasOtherAuthors());
+        writeText(content.login(), out);
+        StoreFormat.writeList(content.announced(), out, (time, to) -> to.writeLong(time.toEpochMilli()));
     }
 
-    @SuppressWarnings("EnumOrdinal") // the order of the kinds is the stored format
-    static DeviceVersion decode(CommittedTransaction entry) {
-        ByteBuffer head = head(entry);
-        DeviceVersion.Kind kind = DeviceVersion.Kind.values()[head.get(KIND_AT)];
-        Instant time =
-                Instant.ofEpochMilli(head.position(STORED_AT + Long.BYTES).getLong());
-        long transaction = head.getLong();
-        return unpacked(entry, HEAD_BYTES, in -> {
+    static DeviceVersion decode(Entry entry) {
+        byte[] summary = unpacked(entry.summary(), DataInputStream::readAllBytes);
+        return read(new ByteArrayInputStream(summary), in -> {
             long previous = in.readLong();
             return new DeviceVersion(
                     entry.index(),
-                    target(entry),
-                    time,
-                    kind,
+                    entry.series().target(),
+                    entry.time(),
+                    previous == 0 ? DeviceVersion.Kind.FIRST : DeviceVersion.Kind.CHANGED,
                     previous == 0 ? null : Instant.ofEpochMilli(previous),
-                    transaction,
+                    entry.transaction(),
                     new ModelId(readText(in), readText(in)),
                     new Revision(in.readLong()),
                     in.readBoolean(),
                     StoreFormat.readList(in, VersionCodec::readEdit),
                     StoreFormat.readList(in, VersionCodec::readEdit),
                     StoreFormat.readList(in, from -> new DeviceVersion.Author(readText(from), readText(from))),
-                    in.readBoolean());
+                    in.readBoolean(),
+                    entry.isDoubted(),
+                    in.available() == 0 ? "" : readText(in), // a summary of format 1 ends here
+                    in.available() == 0
+                            ? List.of()
+                            : StoreFormat.readList(in, from -> Instant.ofEpochMilli(from.readLong())));
         });
     }
 
-    static DeviceVersion.Configuration configuration(CommittedTransaction entry) {
-        return unpacked(
-                entry,
-                HEAD_BYTES + head(entry).getInt(HEAD_BYTES - Integer.BYTES),
+    static DeviceVersion.Configuration configuration(byte[] body) {
+        return read(
+                new ByteArrayInputStream(body),
                 in -> new DeviceVersion.Configuration(
                         readText(in),
                         StoreFormat.readList(
                                 in, from -> new DeviceVersion.Skipped(Path.parse(readText(from)), readText(from)))));
-    }
-
-    private static ByteBuffer head(CommittedTransaction entry) {
-        if (entry.payload()[0] != FORMAT) {
-            throw new IllegalStateException(
-                    "entry " + entry.index() + " of the archive has the unknown format " + entry.payload()[0]);
-        }
-        return ByteBuffer.wrap(entry.payload());
     }
 
     private static void writeEdit(Edit edit, DataOutput out) throws IOException {
@@ -178,9 +131,17 @@ final class VersionCodec {
         return new String(bytes, StandardCharsets.UTF_8);
     }
 
-    private static byte[] packed(Fields fields) {
+    static byte[] packed(Fields fields) {
+        return written(bytes -> new BufferedOutputStream(new DeflaterOutputStream(bytes)), fields);
+    }
+
+    static <T> T unpacked(byte[] bytes, Reader<T> reader) {
+        return read(new BufferedInputStream(new InflaterInputStream(new ByteArrayInputStream(bytes)), 1024), reader);
+    }
+
+    private static byte[] written(UnaryOperator<OutputStream> filter, Fields fields) {
         var bytes = new ByteArrayOutputStream();
-        try (var out = new DataOutputStream(new BufferedOutputStream(new DeflaterOutputStream(bytes)))) {
+        try (var out = new DataOutputStream(filter.apply(bytes))) {
             fields.write(out);
         } catch (IOException e) {
             throw new UncheckedIOException("writing to memory failed", e);
@@ -188,12 +149,11 @@ final class VersionCodec {
         return bytes.toByteArray();
     }
 
-    private static <T> T unpacked(CommittedTransaction entry, int offset, StoreFormat.Reader<T> reader) {
-        var bytes = new ByteArrayInputStream(entry.payload(), offset, entry.payload().length - offset);
-        try (var in = new DataInputStream(new BufferedInputStream(new InflaterInputStream(bytes), 1024))) {
+    private static <T> T read(InputStream bytes, Reader<T> reader) {
+        try (var in = new DataInputStream(bytes)) {
             return reader.read(in);
         } catch (IOException e) {
-            throw new UncheckedIOException("entry " + entry.index() + " of the archive cannot be read", e);
+            throw new UncheckedIOException("an entry of the archive cannot be read", e);
         }
     }
 }

@@ -186,7 +186,8 @@ public final class TargetCatalog {
                 Drift.Events.valueOf(Objects.requireNonNullElse(optional(leaves, "/drift-events"), "report")
                         .replace('-', '_')
                         .toUpperCase(Locale.ROOT)),
-                !"false".equals(optional(leaves, "/archive")));
+                !"false".equals(optional(leaves, "/archive")),
+                patterns(leaves, "/not-compared"));
         boolean deletes = leaf(leaves, "/on-removal").equals("delete");
         if (adapter != null) {
             return ConnectionSettings.of(
