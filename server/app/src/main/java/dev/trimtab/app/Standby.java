@@ -5,6 +5,7 @@ import dev.trimtab.access.audit.AuditLog;
 import dev.trimtab.access.audit.OwnTerms;
 import dev.trimtab.app.start.FirstPassword;
 import dev.trimtab.app.start.ServerConfig;
+import dev.trimtab.connections.AgeLimit;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.commit.TransactionSettings;
 import dev.trimtab.core.feed.Targets;
@@ -59,6 +60,7 @@ final class Standby implements AutoCloseable {
     private final TransactionService transactions;
     private final RecentSnapshots recent;
     private final Retention retention;
+    private final ArchiveRetention archiveRetention;
     private final KeyRewrite keys;
     private final FirstPassword firstPassword;
     private volatile Supplier<Collection<TargetSnapshot>> held;
@@ -104,6 +106,8 @@ final class Standby implements AutoCloseable {
                             .withOperationsMax(config.limits().setOperationsMax())
                             .withModels(config.limits().models())));
             transactions.follow(checkpoints, () -> held.get());
+            this.archiveRetention =
+                    new ArchiveRetention(store, targets, transactions.earlierTargets(), new AgeLimit(clock));
             parts.keep(new LogLevels(targets));
         } catch (IOException | RuntimeException e) {
             parts.close();
@@ -117,15 +121,16 @@ final class Standby implements AutoCloseable {
         retention.keepFor(Workflows.firstNeeded(store));
         retention.keepFor(audit::firstNeeded);
         retention.keepFor(ConfirmedCommits.firstNeeded(store));
+        retention.keepFor(archiveRetention::firstNeeded);
         supervise(retention.controller(RETENTION_POLL));
-        supervise(Periodic.onEveryNode("archive-retention", RETENTION_POLL, archiveRetention()::deleteOld));
+        supervise(Periodic.onEveryNode("archive-retention", RETENTION_POLL, archiveRetention::deleteOld));
         supervise(keys);
         supervise(Periodic.onEveryNode("disk-space", DISK_POLL, store::requireDiskSpace));
         firstPassword.watch(store).ifPresent(job -> supervise(Periodic.onEveryNode("first-password", DISK_POLL, job)));
     }
 
     ArchiveRetention archiveRetention() {
-        return new ArchiveRetention(store, loading.targets(), transactions.earlierTargets()::addedBy, clock);
+        return archiveRetention;
     }
 
     /** Starts what a follower runs beside them. */

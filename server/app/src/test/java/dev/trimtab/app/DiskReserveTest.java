@@ -5,9 +5,12 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.trimtab.testing.SmallDisk;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -18,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 class DiskReserveTest {
     private static final String SYSTEM = "/system/v1.0.x/system/system";
     private static final String BINDING = SYSTEM + "/bindings/binding/";
+    private static final String TARGET = SYSTEM + "/targets/target/";
     private static final String USERS = "/api/v1/users/";
     private static final String TOKENS = "/api/v1/service-accounts/ci/tokens";
 
@@ -28,11 +32,12 @@ class DiskReserveTest {
         disk.run(Scenario.class);
     }
 
-    record Scenario(RunningServer server, Path disk) {
+    record Scenario(RunningServer server, Path disk, int device) {
         public static void main(String[] arguments) throws IOException {
             Path disk = Path.of(arguments[0]);
-            try (var server = new RunningServer(disk, Map.of())) {
-                new Scenario(server, disk).run();
+            try (var server = new RunningServer(disk, Map.of());
+ var device = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
+                new Scenario(server, disk, device.getLocalPort()).run();
             }
         }
 
@@ -43,7 +48,16 @@ class DiskReserveTest {
             assertThat(server.sendAs("nobody", "POST", "/api/v1/change-sets", "{}")
                             .status())
                     .isEqualTo(201);
+            for (String target : List.of("one", "two")) {
+                passes("PUT", TARGET + target, "{'model':'aether','version':'2.1.0','connection':{'address':'127.0.0.1','tls':false,'port':" + device + "}}");
+                passes("PUT", "/aether/v2.1.x/" + target + "/site/lab", "{'description':'a lab'}");
+            }
             leaveFree(100);
+
+            passes("PUT", TARGET + "one/connection/archive", "false");
+            isRefused("PUT", TARGET + "one/connection/archive", "true");
+            passes("DELETE", TARGET + "one?allow-effects=delete", "");
+            passes("DELETE", TARGET + "two?allow-effects=delete", "");
 
             isRefused("PUT", BINDING + "b", "{'role':'reader','all-targets':true,'user':['nobody']}");
             isRefused("PUT", BINDING + "a/user", "['admin']");
@@ -61,6 +75,7 @@ class DiskReserveTest {
             passes("DELETE", BINDING + "a", "");
             isRefused("PUT", SYSTEM + "/passwords/weak", "'warn'");
             passes("PUT", SYSTEM + "/retention/transactions", "1000");
+            passes("PUT", SYSTEM + "/retention/archive-size", "10");
             passes("PUT", SYSTEM + "/retention", "{'days':7,'transactions':100}");
             assertThat(server.send("POST", "/api/v1/keys/after-theft?new-key=a", "")
                             .body()

@@ -115,7 +115,7 @@ class StoredDataTest {
             assertRecordsOfFormat2(server);
         }
 
-        assertThat(folder.resolve("data/FORMAT")).hasContent("trimtab-store 8");
+        assertThat(folder.resolve("data/FORMAT")).hasContent("trimtab-store 9");
     }
 
     /** The member was killed while a commit waited for confirmation. */

@@ -1,5 +1,6 @@
 package dev.trimtab.core.candidate;
 
+import com.google.common.collect.Maps;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.Migrated;
@@ -219,9 +220,8 @@ public record Candidate(
         Map<TargetId, Base> bases = new HashMap<>();
         parts.forEach((target, part) -> bases.put(target, part.base()));
         boolean isUrgent = isOfSystem()
-                && parts.size() == 1
-                && parts.values().stream()
-                        .allMatch(part -> UrgentEdits.areAll(part.change().edits()));
+                && UrgentEdits.areAll(Maps.transformValues(
+                        parts, part -> part.change().edits()));
         return new Append(id, bases, reads, payload, records, isUrgent);
     }
 

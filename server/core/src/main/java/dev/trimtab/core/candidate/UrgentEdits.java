@@ -4,27 +4,40 @@ import static dev.trimtab.engine.json.Jackson.JSON;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.core.target.catalog.TargetCatalog;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
+import dev.trimtab.model.TargetId;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The edits of {@code system} that may use the disk's reserve: they take roles away, or change the retention. */
+/** The edits of {@code system} that may use the disk's reserve: they take roles away, change the retention, turn an archive off, or remove a target. */
 final class UrgentEdits {
     private UrgentEdits() {}
 
-    static boolean areAll(List<Edit> edits) {
-        return !edits.isEmpty() && edits.stream().allMatch(UrgentEdits::isUrgent);
+    /** @param byTarget the edits of a transaction. Beside {@code system}, it may change only the targets that it removes */
+    static boolean areAll(Map<TargetId, List<Edit>> byTarget) {
+        List<Edit> edits = byTarget.getOrDefault(TargetId.SYSTEM, List.of());
+        return !edits.isEmpty()
+                && edits.stream().allMatch(UrgentEdits::isUrgent)
+                && byTarget.keySet().stream()
+                        .allMatch(target -> target.equals(TargetId.SYSTEM)
+                                || edits.stream()
+                                        .anyMatch(edit -> edit instanceof Edit.Delete
+                                                && edit.path().contains(TargetCatalog.entry(target))));
     }
 
     private static boolean isUrgent(Edit edit) {
         return switch (edit.path().elements().stream().map(PathElement::name).collect(Collectors.joining("/"))) {
             case "system" -> sections(edit).allMatch(UrgentEdits::isUrgent);
-            case "system/retention", "system/retention/days", "system/retention/transactions" -> true;
-            case "system/bindings", "system/bindings/binding" -> edit instanceof Edit.Delete;
+            case "system/retention", "system/retention/days", "system/retention/transactions", "system/retention/archive-size" -> true;
+            case "system/targets/target/connection/archive" ->
+                edit instanceof Edit.Put put && put.json().equals("false");
+            case "system/bindings", "system/bindings/binding", "system/targets", "system/targets/target" -> edit instanceof Edit.Delete;
             case "system/bindings/binding/user", "system/bindings/binding/group" -> addsNobody(edit);
             default -> false;
         };

@@ -1,9 +1,11 @@
 package dev.trimtab.core.log;
 
 import com.google.common.collect.Iterables;
+import com.google.common.collect.RangeSet;
 import dev.trimtab.model.TargetId;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -53,4 +55,15 @@ public interface ArchiveLog {
 
     /** See {@link TransactionLog#deleteBefore}. */
     void deleteBefore(long index);
+
+    /**
+     * Replaces the payloads of some entries on this node, the oldest first.
+     *
+     * @param places has the indexes of those entries
+     * @param change gives the new payload; empty to keep the entry
+     */
+    void replace(RangeSet<Long> places, Function<CommittedTransaction, Optional<byte[]>> change);
+
+    /** The size of the disk that has the entries. */
+    long diskBytes();
 }

@@ -20,4 +20,8 @@ public record CommittedTransaction(long index, UUID id, Map<TargetId, Revision> 
     public CommittedTransaction {
         revisions = Collections.unmodifiableMap(new TreeMap<>(revisions));
     }
+
+    public CommittedTransaction with(byte[] otherPayload) {
+        return new CommittedTransaction(index, id, revisions, otherPayload);
+    }
 }

@@ -1,9 +1,11 @@
 package dev.trimtab.core.log;
 
+import com.google.common.collect.RangeSet;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** The archive of an {@link InMemoryConfigStore}. */
@@ -62,5 +64,17 @@ final class InMemoryArchive implements ArchiveLog {
     @Override
     public synchronized void deleteBefore(long index) {
         log.headMap(Math.min(index, state.lastIndex())).clear();
+    }
+
+    @Override
+    public synchronized void replace(RangeSet<Long> places, Function<CommittedTransaction, Optional<byte[]>> change) {
+        log.replaceAll((_, logged) -> change.apply(logged.transaction())
+                .map(payload -> new LoggedTransaction(logged.transaction().with(payload), logged.earlier()))
+                .orElse(logged));
+    }
+
+    @Override
+    public long diskBytes() {
+        return Long.MAX_VALUE;
     }
 }

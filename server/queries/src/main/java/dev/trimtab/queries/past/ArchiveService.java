@@ -100,8 +100,9 @@ public record ArchiveService(Kernel kernel) {
         return version.withEdits(seen.apply(version.ownEdits()), seen.apply(version.deviceEdits()));
     }
 
-    private long addedBy(TargetId target) {
-        return kernel.transactions().earlierTargets().addedBy(target);
+    /** The transaction with which a target's archive begins. */
+    public long addedBy(TargetId target) {
+        return kernel.transactions().earlierTargets().lives(target).addedBy();
     }
 
     private DeviceArchive archive() {

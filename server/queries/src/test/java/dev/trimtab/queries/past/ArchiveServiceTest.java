@@ -5,6 +5,7 @@ import static dev.trimtab.core.transaction.TestServer.update;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.trimtab.connections.AgeLimit;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.PathRule;
@@ -22,6 +23,7 @@ import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -128,13 +130,14 @@ class ArchiveServiceTest {
         var follower = retention();
 
         follower.deleteOld();
-        assertThat(server.store().archive().firstIndex()).isEqualTo(2);
+        assertThat(ofOne().versions()).hasSize(2);
 
         retention().renewOld(archive);
-        assertThat(sizes(ofOne())).containsExactly("2");
+        IntStream.rangeClosed(31, 38).forEach(size -> edit(TWO, size));
         follower.deleteOld();
 
-        assertThat(server.store().archive().firstIndex()).isEqualTo(22);
+        assertThat(server.store().archive().firstIndex()).isEqualTo(31);
+        assertThat(sizes(ofOne())).containsExactly("2");
         DeviceVersion kept = ofOne().versions().getFirst();
         assertThat(kept.time()).isEqualTo(NOON.plusSeconds(2 * 60));
         assertThat(archive.configuration(kept).json()).isEqualTo("{\"m:box\":{\"size\":2}}");
@@ -143,7 +146,10 @@ class ArchiveServiceTest {
 
     private ArchiveRetention retention() {
         return new ArchiveRetention(
-                server.store(), server.targets(), server.service().earlierTargets()::addedBy, now::get);
+                server.store(),
+                server.targets(),
+                server.service().earlierTargets(),
+                new AgeLimit(now::get, () -> Duration.between(NOON, now.get()).toNanos()));
     }
 
     private ArchiveService.Page all(Principal reader) {

@@ -58,9 +58,9 @@ public final class ChangeLog {
                 .isPresent();
     }
 
-    /** The transaction that has added a target; see {@link EarlierTargets#addedBy}. */
+    /** The transaction with which a target's archive begins; see {@link EarlierTargets#lives}. */
     public long addedBy(TargetId target) {
-        return earlierTargets.addedBy(target);
+        return earlierTargets.lives(target).addedBy();
     }
 
     public Revision previous(TargetId target, Revision revision) {

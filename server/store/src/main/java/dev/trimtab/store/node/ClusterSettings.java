@@ -30,10 +30,10 @@ public record ClusterSettings(
      * The newest cluster version of this release. A release raises it if it writes anything that the one before cannot apply: entries, snapshots,
      * records, or nodes of built-in models. See docs/how-to/upgrade.md.
      */
-    public static final int VERSION = 6;
+    public static final int VERSION = 7;
 
     /** The cluster version of the previous release. A leader writes nothing older, so an older member stops and asks for its upgrade. */
-    public static final int PREVIOUS_VERSION = 5;
+    public static final int PREVIOUS_VERSION = 6;
 
     /** PEM files; {@code cluster-certificate}, {@code cluster-key} and {@code cluster-authorities}. */
     public record Certificates(Path certificate, Path key, Path authorities) {}

@@ -29,6 +29,8 @@ final class DiskSpace {
     private final long needed;
     /** What the log itself needs. The room between the two is the reserve. */
     private final long neededByLog;
+    /** The archive stops earlier, so that it never stops the changes. */
+    private final long neededByArchive;
     /** Number of the newest file that has its blocks. */
     private long reserved;
 
@@ -38,6 +40,7 @@ final class DiskSpace {
         // Atomix begins a file only if there is room for three; what is committed is written a second time, as history.
         this.neededByLog = 3L * bounds.segmentBytesMax();
         this.needed = neededByLog + bounds.transactionBytesMax();
+        this.neededByArchive = needed + 2L * bounds.segmentBytesMax();
     }
 
     /**
@@ -100,7 +103,19 @@ final class DiskSpace {
         }
     }
 
-    /** The same, unless the batch may use the reserve and fits into it. */
+    void requireRoomForArchive() {
+        if (folder.toFile().getUsableSpace() < neededByArchive) {
+            throw new Failure.Unavailable("disk space for the archive", RETRY_AFTER).asException();
+        }
+    }
+
+    /** A size that cannot be read sets no limit. */
+    long diskBytes() {
+        long size = folder.toFile().getTotalSpace();
+        return size == 0 ? Long.MAX_VALUE : size;
+    }
+
+    /** Like {@link #requireRoom}, unless the batch may use the reserve and fits into it. */
     void requireRoomFor(List<Append> batch) {
         if (!batch.stream().allMatch(Append::mayUseReserve)
                 || folder.toFile().getUsableSpace() < neededByLog + StoreOperation.encodeBatch(batch).length) {

@@ -1,5 +1,6 @@
 package dev.trimtab.store.raft;
 
+import com.google.common.collect.RangeSet;
 import dev.trimtab.core.log.Append;
 import dev.trimtab.core.log.ArchiveLog;
 import dev.trimtab.core.log.CommittedTransaction;
@@ -9,11 +10,12 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** The archive of a {@link RaftConfigStore}. Its entries go through the same Raft log as the transactions, and into files of their own. */
-record RaftArchive(RaftConfigStore store, ReplicatedLog log, Replica replica) implements ArchiveLog {
-    private static final int CLUSTER_VERSION = 6;
+record RaftArchive(RaftConfigStore store, ReplicatedLog log, Replica replica, DiskSpace space) implements ArchiveLog {
+    private static final int CLUSTER_VERSION = 7;
 
     @Override
     public boolean isWritable() {
@@ -26,6 +28,7 @@ record RaftArchive(RaftConfigStore store, ReplicatedLog log, Replica replica) im
             throw new Failure.FailedPrecondition("devices are archived when all nodes of the cluster are upgraded")
                     .asException();
         }
+        space.requireRoomForArchive();
         store.commit(List.of(Append.ofArchive(series, payload)));
     }
 
@@ -66,5 +69,19 @@ record RaftArchive(RaftConfigStore store, ReplicatedLog log, Replica replica) im
         } catch (IOException e) {
             throw new UncheckedIOException("old versions of devices cannot be deleted", e);
         }
+    }
+
+    @Override
+    public void replace(RangeSet<Long> places, Function<CommittedTransaction, Optional<byte[]>> change) {
+        try {
+            replica.archive().rewriteAside(places, entry -> change.apply(entry).map(entry::with));
+        } catch (IOException e) {
+            throw new UncheckedIOException("old versions of devices cannot be deleted", e);
+        }
+    }
+
+    @Override
+    public long diskBytes() {
+        return space.diskBytes();
     }
 }

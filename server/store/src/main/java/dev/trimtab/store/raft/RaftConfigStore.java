@@ -136,7 +136,7 @@ public final class RaftConfigStore implements ConfigStore, BackupPart {
 
     @Override
     public ArchiveLog archive() {
-        return new RaftArchive(this, log, replica);
+        return new RaftArchive(this, log, replica, space);
     }
 
     @Override

@@ -2,6 +2,8 @@ package dev.trimtab.store.raft;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.common.collect.Range;
+import com.google.common.collect.RangeSet;
 import dev.trimtab.core.log.CommittedTransaction;
 import dev.trimtab.core.log.LoggedTransaction;
 import dev.trimtab.core.log.Numbering;
@@ -33,6 +35,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -53,6 +56,7 @@ final class TransactionFiles implements AutoCloseable {
     private static final String COPY = "rewritten.part";
 
     private static final String REENCRYPTED = "reencrypted.part";
+    private static final String THINNED = "thinned.part";
 
     /** A read ends after this many bytes. */
     private static final long ANSWER_BYTES_MAX = 4 * 1024 * 1024;
@@ -119,6 +123,7 @@ final class TransactionFiles implements AutoCloseable {
         Files.createDirectories(folder);
         Files.deleteIfExists(folder.resolve(COPY));
         Files.deleteIfExists(folder.resolve(REENCRYPTED));
+        Files.deleteIfExists(folder.resolve(THINNED));
         try (var files = Files.list(folder)) {
             files.forEach(file -> {
                 Matcher name = NAME.matcher(file.getFileName().toString());
@@ -307,7 +312,11 @@ final class TransactionFiles implements AutoCloseable {
         DataKey active = key.active();
         for (var one : segments.entrySet()) {
             if (!one.getValue().isKnownToHave(active)) {
-                reencrypt(one.getKey(), one.getValue(), active);
+                var _ = copyAside(
+                        one.getKey(),
+                        folder.resolve(REENCRYPTED),
+                        (segment, copy, end) -> segment.reencryptTo(copy, end, active),
+                        segment -> segment.noteKey(active));
                 break;
             }
         }
@@ -319,23 +328,52 @@ final class TransactionFiles implements AutoCloseable {
                         / all.size());
     }
 
-    private void reencrypt(long first, TransactionSegment segment, DataKey active) throws IOException {
-        Path copy = folder.resolve(REENCRYPTED);
+    /**
+     * Replaces transactions, the oldest first. For one thread, beside the one that writes. It fails if a file changes meanwhile.
+     *
+     * @param wanted those that are looked at
+     * @param change gives what takes the place of a transaction; empty to keep it
+     */
+    void rewriteAside(RangeSet<Long> wanted, Function<CommittedTransaction, Optional<CommittedTransaction>> change)
+            throws IOException {
+        for (long first : List.copyOf(segments.keySet())) {
+            Long next = segments.higherKey(first);
+            if (wanted.intersects(Range.closedOpen(first, next == null ? Long.MAX_VALUE : next))
+                    && !copyAside(
+                            first,
+                            folder.resolve(THINNED),
+                            (segment, copy, end) -> segment.copyTo(copy, end, wanted::contains, change),
+                            _ -> {})) {
+                throw new IOException("the file " + first + " in " + folder + " has changed while it was rewritten");
+            }
+        }
+    }
+
+    private interface Copier {
+        /** Returns whether the copy differs. */
+        boolean copy(TransactionSegment segment, Path copy, long end) throws IOException;
+    }
+
+    /** Replaces a file by a copy, and gives the result to {@code done}. Returns false if the file has changed meanwhile. */
+    private boolean copyAside(long first, Path copy, Copier copier, Consumer<TransactionSegment> done)
+            throws IOException {
+        TransactionSegment segment;
         long end;
         synchronized (appending) {
             flush();
+            segment = segments.get(first);
             isSealed |= segments.higherKey(first) == null;
             end = lastOf(first);
         }
-        if (end < first) {
-            return; // it is from before a crash, and the log writes it again
+        if (segment == null || end < first) {
+            return true; // it is deleted, or it is from before a crash and the log writes it again
         }
         try {
-            boolean differs = segment.reencryptTo(copy, end, active);
+            boolean differs = copier.copy(segment, copy, end);
             synchronized (this) {
                 synchronized (appending) {
                     if (segments.get(first) != segment || lastOf(first) != end) {
-                        return;
+                        return false;
                     }
                     if (differs) {
                         if (segments.higherKey(first) == null) {
@@ -343,14 +381,16 @@ final class TransactionFiles implements AutoCloseable {
                         }
                         replace(first, segment.file(), copy);
                     }
-                    requireNonNull(segments.get(first)).noteKey(active);
+                    done.accept(requireNonNull(segments.get(first)));
                 }
                 force(folder, StandardOpenOption.READ);
             }
+            return true;
         } catch (IOException e) {
             if (segments.get(first) == segment) { // else it was deleted or replaced meanwhile
                 throw e;
             }
+            return false;
         } finally {
             Files.deleteIfExists(copy);
         }

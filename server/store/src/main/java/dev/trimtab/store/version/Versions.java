@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  */
 public record Versions(String server, int dataFormat, List<Part> models, List<Part> adapters) {
     /** The format of the data folder that this release writes; see docs/how-to/upgrade.md. */
-    public static final int DATA_FORMAT = 8;
+    public static final int DATA_FORMAT = 9;
 
     private static final Properties BUILD = build();
 

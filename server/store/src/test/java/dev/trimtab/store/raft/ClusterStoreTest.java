@@ -132,9 +132,9 @@ class ClusterStoreTest implements ConfigStoreContract {
         assertThatThrownBy(() -> store().archive().append(Series.versions(LEAF_1), new byte[1]))
                 .hasMessageContaining("when all nodes of the cluster are upgraded");
         close();
-        versionKnown = 6;
+        versionKnown = 7;
         assertThatCode(this::open).doesNotThrowAnyException();
-        requireNonNull(running).leading().raiseVersion(6);
+        requireNonNull(running).leading().raiseVersion(7);
 
         ConfigStoreContract.super.archiveHasEntriesOfAnySizeByTargetAndMakesNoTransaction();
 

@@ -71,7 +71,7 @@ class StoreStartTest {
 
         assertThatExceptionOfType(StartException.class)
                 .isThrownBy(this::open)
-                .withMessageContaining("is of format 'trimtab-store 99', this version reads 'trimtab-store 8'");
+                .withMessageContaining("is of format 'trimtab-store 99', this version reads 'trimtab-store 9'");
     }
 
     @Test

@@ -1,8 +1,10 @@
 package dev.trimtab.core.log.history;
 
+import com.google.common.collect.Sets;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.CommittedTransaction;
 import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.log.TransactionPart;
@@ -18,12 +20,16 @@ import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.model.TargetId;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SequencedCollection;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +51,7 @@ public final class EarlierTargets {
 
     private final ConfigStore store;
     private final LoadedModel system;
-    private final Map<String, Long> added = new HashMap<>();
+    private final Map<String, NavigableMap<Long, Lives.Event>> events = new HashMap<>();
     private long read;
 
     /** The newest transaction that may have removed a target. */
@@ -79,7 +85,22 @@ public final class EarlierTargets {
 
     private synchronized long addedBy(String name) {
         catchUp();
-        return added.getOrDefault(name, 0L);
+        for (Lives.Event event : eventsOf(name).reversed()) {
+            if (event.adds()) {
+                return event.index();
+            }
+        }
+        return 0;
+    }
+
+    /** Unlike a target's history, its archive goes on after the undo of its removal. */
+    public synchronized Lives lives(TargetId target) {
+        catchUp();
+        return new Lives(eventsOf(target.value()));
+    }
+
+    private SequencedCollection<Lives.Event> eventsOf(String name) {
+        return events.getOrDefault(name, Collections.emptyNavigableMap()).sequencedValues();
     }
 
     private void catchUp() {
@@ -102,13 +123,18 @@ public final class EarlierTargets {
     }
 
     private void note(Transaction transaction) {
-        for (Edit edit : Objects.requireNonNull(transaction.targets().get(TargetId.SYSTEM))
-                .edits()) {
-            if (edit instanceof Edit.Put(Path path, String json, var before)) {
-                Set<String> known = names(path, before);
-                names(path, json).stream()
-                        .filter(name -> !known.contains(name))
-                        .forEach(name -> added.merge(name, transaction.index(), Math::max));
+        TargetChange change = Objects.requireNonNull(transaction.targets().get(TargetId.SYSTEM));
+        for (Edit edit : change.edits()) {
+            Set<String> before = names(edit.path(), edit.before());
+            Set<String> after = edit instanceof Edit.Put put ? names(put.path(), put.json()) : Set.of();
+            for (String name : Sets.symmetricDifference(before, after)) {
+                var event = new Lives.Event(
+                        transaction.index(),
+                        transaction.time(),
+                        after.contains(name),
+                        change.revision(),
+                        change.lineage());
+                events.computeIfAbsent(name, _ -> new TreeMap<>()).put(event.index(), event);
             }
             if (edit.path().contains(TargetCatalog.TARGETS) || isEntry(edit.path())) {
                 boolean isAddition = edit instanceof Edit.Put put && put.before() == null;

@@ -63,7 +63,7 @@ class AlarmsApiTest {
     private static final AlarmType TYPE = new AlarmType("fault", "Mend it.");
 
     private final List<Finding> found = new CopyOnWriteArrayList<>();
-    private volatile Disk disk = new Disk(100, 50);
+    private volatile Disk disk = new Disk(100L << 30, 50L << 30);
     private RestFixture rest;
 
     @BeforeEach
@@ -418,10 +418,17 @@ class AlarmsApiTest {
     }
 
     @Test
+    void smallDiskRaisesItsAlarmBeforeChangesAreRefused() {
+        disk = new Disk(1000L << 20, 300L << 20);
+
+        assertThat(alarm("type", "disk-low").toString()).contains("has only 300 MiB free", "minor");
+    }
+
+    @Test
     void diskAndMemoryNearTheirLimits() {
-        disk = new Disk(100, 2);
+        disk = new Disk(100L << 30, 2L << 30);
         assertThat(alarm("type", "disk-low").path("severity").asText()).isEqualTo("critical");
-        disk = new Disk(100, 50);
+        disk = new Disk(100L << 30, 50L << 30);
 
         rest.patch(SYSTEM + "/targets/target/probe", "{'quota': 1}");
         for (int i = 0; rest.platform.kernel().targets().bytes(new TargetId("probe")) < 900_000; i++) {
@@ -588,7 +595,7 @@ class AlarmsApiTest {
                 List.of("its clock differs"),
                 List.of(),
                 List.of(),
-                new Disk(100, 8));
+                new Disk(100L << 30, 8L << 30));
         var status = new ClusterStatus("c", "n1", 1, 2, 0, List.of(node), List.of());
 
         assertThat(foundBy(new NodeAlarms(() -> status, InstantSource.system())))

@@ -50,7 +50,7 @@ class ComplianceTest {
 
     @BeforeEach
     void serve(@TempDir Path folder) {
-        rest = new RestFixture(folder, List.of(AlarmsApiTest.alarms(() -> new Disk(100, 50))));
+        rest = new RestFixture(folder, List.of(AlarmsApiTest.alarms(() -> new Disk(100L << 30, 50L << 30))));
         rest.put(LABEL, "{'value': 'yes'}");
         rest.put(CLASS + "video", "{'qci': 2}");
     }

@@ -50,6 +50,10 @@ public final class ServerAlarms implements AlarmSource {
     private static final int DISK_NEAR_PERCENT = 90;
     private static final int CRITICAL_PERCENT = 97;
     private static final int HYSTERESIS_PERCENT = 2;
+    /** On a small disk, these come before the percentages. The store stops the archive at 224 MiB, and changes at 160 MiB. */
+    private static final long DISK_NEAR_BYTES = 320L << 20;
+
+    private static final long DISK_CRITICAL_BYTES = 224L << 20;
     /** Failed work is retried, and usually succeeds then. */
     private static final Duration FAILING = Duration.ofSeconds(30);
 
@@ -177,6 +181,15 @@ public final class ServerAlarms implements AlarmSource {
     }
 
     static void disk(AlarmId id, Disk disk, String folder, Findings findings) {
+        long nearBytes = DISK_NEAR_BYTES + (findings.isRaised(id) ? DISK_NEAR_BYTES / 10 : 0);
+        if (disk.size() > 0 && disk.free() < nearBytes && disk.free() > disk.size() / 100 * (100 - CRITICAL_PERCENT)) {
+            var finding = new Finding(
+                    id,
+                    disk.free() < DISK_CRITICAL_BYTES ? Severity.CRITICAL : Severity.MINOR,
+                    "The disk of " + folder + " has only " + (disk.free() >> 20) + " MiB free");
+            findings.raise(finding.mendedAt(page(id)));
+            return;
+        }
         near(
                 id,
                 disk.size() - disk.free(),
@@ -191,8 +204,12 @@ public final class ServerAlarms implements AlarmSource {
         if (percent >= nearPercent - (findings.isRaised(id) ? HYSTERESIS_PERCENT : 0)) {
             var finding = new Finding(
                     id, percent >= CRITICAL_PERCENT ? Severity.CRITICAL : Severity.MINOR, text.formatted(percent));
-            findings.raise(finding.mendedAt(id.resource().equals(Resource.SERVER) ? "/server" : "/targets"));
+            findings.raise(finding.mendedAt(page(id)));
         }
+    }
+
+    private static String page(AlarmId id) {
+        return id.resource().equals(Resource.SERVER) ? "/server" : "/targets";
     }
 
     private void controllers(Findings findings) {
