@@ -29,5 +29,9 @@
       <groupId>dev.trimtab</groupId>
       <artifactId>trimtab-southbound</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.eclipse.jgit</groupId>
+      <artifactId>org.eclipse.jgit</artifactId>
+    </dependency>
   </dependencies>
 </project>

@@ -13,6 +13,7 @@ const WORDS: Record<Action, string> = {
   call: 'Call its actions',
   rollback: 'Undo changes',
   'take-over': 'Take over what others have made at its systems',
+  'read-text': 'Read the archived text of its device, with all secrets',
   admin: 'Have it in a backup, which needs this on every target',
   audit: 'See who did what',
 };

@@ -653,7 +653,7 @@ components:
             type: object
             required: [action, access, reasons]
             properties:
-              action: {type: string, enum: [read, write, subscribe, rollback, admin, audit, reveal, call, propose, take-over]}
+              action: {type: string, enum: [read, write, subscribe, rollback, admin, audit, reveal, call, propose, take-over, read-text]}
               access: &access
                 type: string
                 enum: [all, some, none]

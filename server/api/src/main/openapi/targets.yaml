@@ -466,6 +466,54 @@ paths:
           description: One page.
           content:
             application/json: {schema: {$ref: '#/components/schemas/DeviceVersions'}}
+  /api/v1/targets/{target}/versions/accept:
+    parameters: [{$ref: '#/components/parameters/target'}]
+    post:
+      operationId: acceptDeviceVersion
+      x-right: administers
+      tags: [data]
+      summary: Accept the newest version of a device, which is doubted
+      description: It needs the right to write the whole target.
+      responses:
+        <<: *read-one
+        '200':
+          description: The version is no longer doubted.
+          content:
+            application/json:
+              schema:
+                title: AcceptedVersion
+                type: object
+                required: [time]
+                properties:
+                  time: {type: string, format: date-time, description: The time of the version.}
+        '409': {$ref: '#/components/responses/Conflict'}
+  /api/v1/targets/{target}/text:
+    parameters: [{$ref: '#/components/parameters/target'}]
+    get:
+      operationId: getDeviceText
+      x-right: administers
+      tags: [data]
+      summary: Read a device's own text from the archive, or compare two of its texts
+      description: The text has the device's secrets, so it needs the right `read-text` on the whole target.
+      parameters:
+        - {name: at, in: query, description: The time; the newest text when left out., schema: {type: string, format: date-time}}
+        - {name: from, in: query, description: Answers with the `difference` since this time in place of `text`., schema: {type: string, format: date-time}}
+      responses:
+        <<: *read-one
+        '200':
+          description: The text, or the difference.
+          content:
+            application/json:
+              schema:
+                title: DeviceText
+                type: object
+                required: [time, source]
+                properties:
+                  time: {type: string, format: date-time, description: When the device was first found to have it.}
+                  source: {type: string, description: The request that has given it.}
+                  text: {type: string}
+                  from: {type: string, format: date-time, description: The time of the text that it is compared with.}
+                  difference: {type: string, description: The hunks of a unified diff; empty if there is none.}
   /api/v1/targets/{target}/data:
     parameters:
       - {$ref: '#/components/parameters/target'}
@@ -850,6 +898,8 @@ components:
                     source: {type: string}
               previous: {type: string, format: date-time, description: 'The time of the version before; left out for the first one, and for the first with another model.'}
               other-authors: {type: boolean, description: True if there may be authors whom the device has not named.}
+              doubted: {type: boolean, description: 'True if it has lost most of the device, and nobody has accepted that.'}
+              login: {type: string, description: The account with which the device was read.}
         next: {type: integer, format: int64, description: The `before` of the next page; left out on the last.}
         problem: {type: string, description: Why the device gets no new versions.}
     Target:

@@ -19,6 +19,7 @@ import dev.trimtab.cli.credentials.CredentialsCommands;
 import dev.trimtab.cli.grammar.FeatureCommands;
 import dev.trimtab.cli.grammar.Job;
 import dev.trimtab.cli.grammar.TopCommand;
+import dev.trimtab.cli.history.ArchiveCommand;
 import dev.trimtab.cli.history.AuditCommand;
 import dev.trimtab.cli.history.CompareCommand;
 import dev.trimtab.cli.history.HistoryCommands;
@@ -64,7 +65,7 @@ final class Catalog {
             Job.REVIEW.declare(2, "compare", CompareCommand::declare),
             Job.REVIEW.declare(3, "blame", HistoryCommands::blame),
             Job.REVIEW.declare(4, "undo", HistoryCommands::undo).alias("rollback"),
-            Job.READ.declare(5, "archive", VersionCommands::archive),
+            Job.READ.declare(5, "archive", ArchiveCommand::declare),
             Job.REVIEW.declare(8, "go-back", VersionCommands::goBack),
             Job.REVIEW.declare(5, "pending", PendingCommands::pending).noun("pending-commits", "pending-commit"),
             Job.REVIEW.declare(6, "requests", RequestCommands::requests).noun("request"),

@@ -84,7 +84,7 @@ public final class SessionFile {
     }
 
     /** With which a file is made that nobody else can read, not even for a moment. */
-    private static FileAttribute<?>[] ownerOnly() {
+    public static FileAttribute<?>[] ownerOnly() {
         boolean posix = FileSystems.getDefault().supportedFileAttributeViews().contains("posix");
         return posix
                 ? new FileAttribute<?>[] {

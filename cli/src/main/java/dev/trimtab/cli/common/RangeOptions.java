@@ -13,6 +13,10 @@ public final class RangeOptions extends Arguments {
     private final Supplier<Optional<UserTime>> until = optionOf(
             "--until TIME", "shows only what happened up to this time, or up to the end of this day", UserTime.class);
 
+    public boolean isGiven() {
+        return since.get().isPresent() || until.get().isPresent();
+    }
+
     public <B, A> Call<B, A> addTo(Call<B, A> call) {
         Instant start = since.get().map(UserTime::start).orElse(null);
         Instant end = until.get().map(UserTime::end).orElse(null);

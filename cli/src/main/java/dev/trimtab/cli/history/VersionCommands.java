@@ -6,81 +6,19 @@ import dev.trimtab.cli.client.Call;
 import dev.trimtab.cli.client.ConfigPath;
 import dev.trimtab.cli.common.ChangeOutput;
 import dev.trimtab.cli.common.PlannedChange;
-import dev.trimtab.cli.common.RangeOptions;
 import dev.trimtab.cli.common.UserTime;
 import dev.trimtab.cli.grammar.Declaration;
 import dev.trimtab.cli.grammar.VerifyOption;
-import dev.trimtab.cli.text.Lines;
-import dev.trimtab.cli.text.Table;
 import dev.trimtab.client.ApiClient;
 import dev.trimtab.client.Json;
 import dev.trimtab.client.WrongInputException;
-import dev.trimtab.contract.common.ApiEditDto;
 import dev.trimtab.contract.reviews.ReviewsApi;
-import dev.trimtab.contract.targets.DeviceVersionDto;
-import dev.trimtab.contract.targets.DeviceVersionsDto;
-import dev.trimtab.contract.targets.TargetsApi;
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
-/** {@code archive}, {@code go-back} and {@code targets replace}. */
+/** {@code go-back} and {@code targets replace}. */
 public final class VersionCommands {
-    private static final int PLACES_MAX = 3;
-
     private VersionCommands() {}
-
-    public static void archive(Declaration versions) {
-        versions.describe(
-                "Lists the archived versions of a device, with what was edited and by whom.",
-                "'trimtab get --at TIME' shows a version, and 'trimtab go-back' restores it.");
-        var target = versions.argument("TARGET", "the device's target");
-        var range = versions.options(new RangeOptions());
-        var limit =
-                versions.option("--limit COUNT", "the maximum number of versions, up to 1000. The default is 20", 20);
-        versions.prints(
-                _ -> range.addTo(Call.of(TargetsApi.LIST_DEVICE_VERSIONS, target.get()))
-                        .query("limit", limit.get()),
-                VersionCommands::table);
-    }
-
-    private static List<String> table(DeviceVersionsDto all) {
-        var table = new Table("time", "who", "changed");
-        for (DeviceVersionDto version : all.versions()) {
-            // A time without its fraction would name the version before.
-            String time = version.time().toString();
-            if (!version.deviceEdits().isEmpty()) {
-                table.row(time, authors(version), places(version.deviceEdits()));
-            }
-            if (!version.ownEdits().isEmpty()) {
-                table.row(time, "Trimtab", places(version.ownEdits()));
-            }
-            if (version.deviceEdits().isEmpty() && version.ownEdits().isEmpty()) {
-                table.row(
-                        time,
-                        "",
-                        version.previous() == null ? "first read" : "only values that are skipped, hidden or undone");
-            }
-        }
-        return new Lines()
-                .addAll(table.hasRows() ? table.lines() : List.of("no versions"))
-                .addIf(all.next() != null, "To see more versions, use --until or --limit.")
-                .addPresent("no new versions are made: {}", all.problem())
-                .toList();
-    }
-
-    private static String authors(DeviceVersionDto version) {
-        String named = version.authors().stream()
-                .map(one -> one.user() + (one.source() == null ? "" : " from " + one.source()))
-                .collect(Collectors.joining(", "));
-        return named.isEmpty() ? "at the device" : named + ", at the device";
-    }
-
-    private static String places(List<ApiEditDto> edits) {
-        return edits.stream().limit(PLACES_MAX).map(ApiEditDto::path).collect(Collectors.joining(", "))
-                + (edits.size() > PLACES_MAX ? " and " + (edits.size() - PLACES_MAX) + " more" : "");
-    }
 
     public static void goBack(Declaration back) {
         back.describe(

@@ -12,6 +12,7 @@ import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.log.Outcomes;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.log.archive.DeviceArchive;
+import dev.trimtab.core.log.archive.DeviceVersion;
 import dev.trimtab.core.port.action.ActionHandler;
 import dev.trimtab.core.port.audit.Audit;
 import dev.trimtab.core.read.AnswerSource;
@@ -149,6 +150,11 @@ public final class Southbound implements Backends, AutoCloseable {
         this.archive = new DeviceArchive(store, clock);
         this.unrestored = new UnrestoredTargets(store, controllers::restart, this::hold);
         this.deviceActions = new DeviceActions(this, controllers, store, targets, clock);
+    }
+
+    @Override
+    public boolean accept(DeviceVersion version) {
+        return archive.accept(version);
     }
 
     /** The one writer of the versions of devices. */

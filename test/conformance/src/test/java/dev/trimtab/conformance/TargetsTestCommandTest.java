@@ -108,7 +108,7 @@ class TargetsTestCommandTest {
 
     private static void assertRemedies(String target) {
         assertThat(lab.rows(target).values())
-                .hasSize(16)
+                .hasSize(17)
                 .filteredOn(row -> row.path("result").asText().equals("does-not-work"))
                 .allMatch(row -> row.has("remedy"));
     }
@@ -126,6 +126,7 @@ class TargetsTestCommandTest {
                 assertWork(table, "login", "configuration", "model", "speed");
                 assertWork(table, WRITES);
                 assertThat(table).contains(vendor == Vendor.HOLO ? "may need several Sets" : "ignores the extension");
+                assertThat(table).containsPattern("own-text +" + (vendor == Vendor.EOS ? "works" : "not tried"));
                 assertRemedies(target);
                 assertThat(has(device)).isEqualTo(before);
                 assertThat(device.saved()).isEmpty();

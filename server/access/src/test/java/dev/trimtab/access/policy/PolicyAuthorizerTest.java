@@ -55,17 +55,17 @@ class PolicyAuthorizerTest {
         return decide(POLICY, groups, "someone", action, target);
     }
 
-    /** Letters: r read, w write, s subscribe, b rollback, a admin, u audit, v reveal, c call, t take-over; small for part of the target, capital for all of it. */
+    /** Letters: r read, w write, s subscribe, b rollback, a admin, u audit, v reveal, c call, t take-over, x read-text; small for part of the target, capital for all of it. */
     @ParameterizedTest(name = "groups: {0}")
     @CsvSource({
         // groups,                             acme,   other,  system
-        "administrator,                         RWSBAVCT,RWSBAVCT,RWSBAUVC",
+        "administrator,                         RWSBAVCTX,RWSBAVCTX,RWSBAUVC",
         "enterprise-administrator,              RWSBAVC,RWSBAVC,''",
         "operator,                              RWSBC,  RWSBC,  RwSc",
         "reader,                                rs,     rs,     RS",
         "auditor,                               rs,     rs,     RSU",
         "reader subscriber-data,                RS,     RS,     RS",
-        "administrator@acme,                    RWSBAVCT,'',     rs",
+        "administrator@acme,                    RWSBAVCTX,'',     rs",
         "enterprise-administrator@acme,         RWSBAVC,'',     rs",
         "operator@acme,                         RWSBC,  '',     rs",
         "reader@acme,                           rs,     '',     rs",
@@ -102,6 +102,7 @@ class PolicyAuthorizerTest {
                 case ROLLBACK -> "b";
                 case AUDIT -> "u";
                 case REVEAL -> "v";
+                case READ_TEXT -> "x";
                 default -> action.name().substring(0, 1).toLowerCase(Locale.ROOT);
             };
             granted.append(

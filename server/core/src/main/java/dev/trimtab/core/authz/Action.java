@@ -16,5 +16,7 @@ public enum Action {
     /** Have writes become proposals, which somebody with {@link #WRITE} commits. See {@link Authorizer#effective}. */
     PROPOSE,
     /** Take over or import the objects that somebody else has made at an adapter's systems. */
-    TAKE_OVER
+    TAKE_OVER,
+    /** Read a device's own text in the archive, with all of its secrets; asked about the whole target. */
+    READ_TEXT
 }

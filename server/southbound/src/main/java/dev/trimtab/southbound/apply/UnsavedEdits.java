@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
@@ -25,6 +26,7 @@ public final class UnsavedEdits {
     private static final Duration ECHO = Duration.ofMinutes(2);
 
     private static final int WRITES_MAX = 16;
+    private static final int TIMES_MAX = 100;
 
     private final InstantSource clock;
     private final Supplier<Optional<Drift>> lastComparison;
@@ -32,6 +34,9 @@ public final class UnsavedEdits {
 
     /** The drift that has been saved or overwritten, but that the last comparison still shows. */
     private final Set<Edit> settled = new HashSet<>();
+
+    /** When the device has announced edits that no version has yet. */
+    private final List<Instant> times = new ArrayList<>(0);
 
     private List<Edit> drift = List.of();
     private Instant compared = Instant.MIN;
@@ -48,7 +53,25 @@ public final class UnsavedEdits {
         this.lastComparison = lastComparison;
     }
 
-    /** The device has announced an edit of somebody else, or the archive has found one. */
+    /** The device has announced an edit of somebody else. */
+    public synchronized void edited() {
+        announced++;
+        if (times.size() < TIMES_MAX) {
+            times.add(clock.instant());
+        }
+    }
+
+    /** The times of the announced edits that no version has yet; the first {@value #TIMES_MAX} of them. */
+    public synchronized List<Instant> announcements() {
+        return List.copyOf(times);
+    }
+
+    /** A version has got the result of {@link #announcements}. */
+    public synchronized void archived(List<Instant> announcements) {
+        announcements.forEach(times::remove);
+    }
+
+    /** The archive has found an edit of somebody else. */
     public synchronized void announce() {
         announced++;
     }
@@ -58,7 +81,7 @@ public final class UnsavedEdits {
         Instant since = clock.instant().minus(ECHO);
         writes.removeIf(write -> write.time().isBefore(since));
         if (writes.stream().flatMap(write -> write.places().stream()).noneMatch(place -> Nodes.overlap(place, node))) {
-            announced++;
+            edited();
         }
     }
 

@@ -4,14 +4,15 @@ import com.google.common.hash.HashCode;
 import com.google.common.hash.Hashing;
 import dev.trimtab.connections.Backoff;
 import dev.trimtab.core.log.archive.DeviceArchive;
+import dev.trimtab.core.log.archive.DeviceVersion;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.schema.SecretPaths;
-import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
+import dev.trimtab.southbound.apply.UnsavedEdits;
 import dev.trimtab.southbound.backend.AnswerMemory;
 import dev.trimtab.southbound.backend.Authors;
 import dev.trimtab.southbound.backend.Backend;
@@ -22,6 +23,7 @@ import dev.trimtab.southbound.observe.DeviceConfiguration;
 import dev.trimtab.southbound.observe.DeviceReads;
 import dev.trimtab.southbound.observe.LastComparison;
 import dev.trimtab.southbound.observe.PresentTree;
+import dev.trimtab.southbound.plan.DeliveryPlan;
 import dev.trimtab.southbound.records.BackendContext;
 import dev.trimtab.southbound.records.DeviceMemory;
 import java.time.Duration;
@@ -40,7 +42,7 @@ import org.slf4j.event.Level;
  * Decides when a comparison reads all of one device, and stores the answer as a version if it is new. It keeps no configuration between two
  * comparisons. Source: ADR 201.
  *
- * <p>The thread of the comparisons calls it. Any thread may call {@link #request}, {@link #corrected} and {@link #status}.
+ * <p>The thread of the comparisons calls it. Any thread may call {@link #request}, {@link #writing} and {@link #status}.
  */
 public final class Archiver {
     private static final Logger log = LoggerFactory.getLogger(Archiver.class);
@@ -49,15 +51,16 @@ public final class Archiver {
     private static final Duration PAUSE = Duration.ofMinutes(1);
 
     private static final Backoff RETRY = new Backoff(PAUSE, Duration.ofHours(1));
-    private static final int CORRECTED_MAX = 1000;
 
     private final BackendContext context;
     private final Backend backend;
     private final DeviceArchive archive;
-    private final Runnable onEdit;
+    private final UnsavedEdits edits;
+    private final TextFetches texts;
+    private final RestlessValues restless = new RestlessValues();
 
     private final AtomicLong requests = new AtomicLong();
-    private final Set<Path> corrected = ConcurrentHashMap.newKeySet();
+    private final Set<OwnWrites.Write> writes = ConcurrentHashMap.newKeySet();
     private volatile Status status = new Status(null, "");
     private long served;
     private Authors authors = Authors.NONE;
@@ -85,7 +88,7 @@ public final class Archiver {
     }
 
     /** Identifies an answer. It covers the configuration too, since a version takes the values that the device hides from there. */
-    private record Digest(HashCode answer, Revision revision) {}
+    private record Digest(HashCode answer, Revision revision, String login) {}
 
     /** @param found null if the answer is the same as the last one */
     private record Pending(
@@ -93,11 +96,12 @@ public final class Archiver {
             TargetSnapshot given,
             @Nullable DeviceConfiguration found,
             long requests,
-            Set<Path> corrected) {}
+            OwnWrites writes) {}
 
-    /** Creates an archiver that calls {@code onEdit} when a new version has an edit of others that is no drift. */
-    public Archiver(BackendContext context, Backend backend, DeviceArchive archive, Runnable onEdit) {
-        this.onEdit = onEdit;
+    /** Creates an archiver that tells {@code edits} when a new version has an edit of others that is no drift. */
+    public Archiver(BackendContext context, Backend backend, DeviceArchive archive, UnsavedEdits edits) {
+        this.edits = edits;
+        this.texts = new TextFetches(context, backend, archive);
         this.context = context;
         this.backend = backend;
         this.archive = archive;
@@ -108,9 +112,20 @@ public final class Archiver {
         requests.incrementAndGet();
     }
 
-    /** Notes the drift that the server is about to overwrite, so that it is not taken for an edit at the device. */
-    public void corrected(List<Edit> drift) {
-        drift.forEach(edit -> corrected.add(corrected.size() < CORRECTED_MAX ? edit.path() : Path.ROOT));
+    /** Notes what the server is about to write, so that it is not taken for an edit at the device. */
+    public void writing(DeliveryPlan plan) {
+        for (OwnWrites.Write write : OwnWrites.of(plan)) {
+            if (writes.size() < OwnWrites.MAX) {
+                writes.add(write);
+            } else if (write.kind() != OwnWrites.Kind.DELETED) { // or no loss would be doubted
+                writes.add(new OwnWrites.Write(write.kind(), Path.ROOT));
+            }
+        }
+    }
+
+    /** Whether the device is known to change a value by itself. */
+    public boolean isRestless(Path node) {
+        return restless.has(node);
     }
 
     public Status status() {
@@ -157,13 +172,13 @@ public final class Archiver {
         }
         lastRead = now;
         lastCheck = isPeriodic ? now : lastCheck;
-        Set<Path> overwritten = Set.copyOf(corrected);
+        var written = new OwnWrites(Set.copyOf(writes));
         try {
             TargetSnapshot given = context.state().withImports(confirmed);
             List<Backend.Reading> answer = backend.read(Path.ROOT);
-            var digest = new Digest(LastComparison.digest(answer), confirmed.revision());
+            var digest = new Digest(LastComparison.digest(answer), confirmed.revision(), backend.login());
             pending = new Pending(
-                    digest, given, digest.equals(known) ? null : decode(answer, given), requested, overwritten);
+                    digest, given, digest.equals(known) ? null : decode(answer, given), requested, written);
             reads.assumeWhole(answer);
         } catch (BackendRefusedException | BackendUnavailableException | RuntimeException e) {
             served = requested;
@@ -177,7 +192,7 @@ public final class Archiver {
     }
 
     /** Whether a pause is still running. A clock that was set back ends the pause. */
-    private static boolean isWithin(Instant start, Duration pause, Instant now) {
+    static boolean isWithin(Instant start, Duration pause, Instant now) {
         return !now.isBefore(start) && now.isBefore(start.plus(pause));
     }
 
@@ -213,12 +228,12 @@ public final class Archiver {
     }
 
     /** Takes the configuration that the import of an observed device has read. */
-    public void offer(TargetSnapshot stored, DeviceConfiguration found) {
+    public void offer(TargetSnapshot stored, DeviceConfiguration found) throws BackendUnavailableException {
         if (whyOff(stored).isEmpty()) {
             HashCode answer = Hashing.sha256().hashUnencodedChars(found.json() + found.foreign());
-            var digest = new Digest(answer, stored.revision());
+            var digest = new Digest(answer, stored.revision(), backend.login());
             lastRead = context.clock().instant();
-            pending = new Pending(digest, stored, digest.equals(known) ? null : found, requests.get(), Set.of());
+            pending = new Pending(digest, stored, digest.equals(known) ? null : found, requests.get(), OwnWrites.NONE);
         }
     }
 
@@ -240,24 +255,27 @@ public final class Archiver {
         }
         served = read.requests();
         try {
-            if (read.found() != null) {
-                new NextVersion(context, archive, read.given(), read.corrected())
-                        .of(read.found(), backend.habits(), authors.and(recent))
-                        .ifPresent(content -> {
-                            if (content.deviceEdits().stream()
-                                    .anyMatch(edit -> isUnmanaged(edit.path(), read.given()))) {
-                                onEdit.run();
-                            }
-                            archive.add(context.id().target(), content);
-                        });
-            }
+            List<Instant> announced = edits.announcements();
+            Optional<DeviceVersion.Content> next = Optional.ofNullable(read.found())
+                    .flatMap(found -> new NextVersion(context, archive, read.given(), read.writes(), restless)
+                            .of(new NextVersion.Read(
+                                    found, read.digest().login(), backend.habits(), authors.and(recent), announced)));
+            // The text comes first, so that the time of a version finds its text.
+            texts.fetch(read.given(), next.isPresent(), lastRead);
+            next.ifPresent(content -> {
+                if (content.deviceEdits().stream().anyMatch(edit -> isUnmanaged(edit.path(), read.given()))) {
+                    edits.announce();
+                }
+                archive.add(context.id().target(), content);
+                edits.archived(announced);
+            });
         } catch (RuntimeException e) {
             fail("the version could not be stored", read.given(), e);
             return Optional.empty();
         }
-        known = read.digest();
+        known = restless.areWatched() ? null : read.digest();
         authors = Authors.NONE;
-        corrected.removeAll(read.corrected());
+        writes.removeAll(read.writes().all());
         failures = 0;
         status = new Status(lastRead, "");
         return Optional.empty();
@@ -272,7 +290,7 @@ public final class Archiver {
 
     private Optional<Duration> lookAgain() {
         Instant now = context.clock().instant();
-        if ((authors.equals(Authors.NONE) && corrected.isEmpty())
+        if ((authors.equals(Authors.NONE) && writes.stream().noneMatch(OwnWrites.Write::isCorrection))
                 || failures > 0
                 || !isWithin(lastRead, PAUSE, now)
                 || now.isBefore(nextLook)) {

@@ -2,6 +2,11 @@ package dev.trimtab.southbound.archive;
 
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.JsonWriter;
+import dev.trimtab.engine.json.LeafConsumer;
+import dev.trimtab.engine.json.Leaves;
+import dev.trimtab.engine.json.Visibility;
+import dev.trimtab.engine.schema.Content;
+import dev.trimtab.engine.schema.Existence;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.Match;
@@ -9,15 +14,20 @@ import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.TreeEdits;
+import dev.trimtab.model.Path;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.diff.UserOrder;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Compares two trees of one model by their values and entries. A container without presence is never a part by itself. */
 final class TreeParts {
+    private static final JsonWriter.Options CONFIGURED = new JsonWriter.Options(true, false, Content.CONFIG, 0);
+
     private TreeParts() {}
 
     /** The edits from one tree to another, deletes first. */
@@ -55,6 +65,22 @@ final class TreeParts {
                         differing(one, other, at, visitor);
                     }
                 });
+    }
+
+    /** Visits the leaves and leaf-lists of a tree. */
+    static void walk(TargetSnapshot tree, LeafConsumer visitor) {
+        Leaves.walk(Instance.root(tree.model()), tree.root(), CONFIGURED, Visibility.ALL, Existence.STORED, visitor);
+    }
+
+    /** Returns the paths of the values that are no defaults, in a set that may be changed. */
+    static Set<Path> values(TargetSnapshot tree) {
+        Set<Path> paths = new HashSet<>();
+        walk(tree, (path, leaf, value) -> {
+            if (leaf.defaults().isEmpty() || Nodes.at(tree, path).stream().noneMatch(one -> Nodes.isDefault(leaf, one.node()))) {
+                paths.add(path);
+            }
+        });
+        return paths;
     }
 
     /** Returns the edit that sets a node to its value in a tree. */

@@ -190,6 +190,29 @@ public interface Backend extends AutoCloseable {
         return readings;
     }
 
+    /** Names the account with which the device is read in this session; empty if there is none. */
+    default String login() throws BackendUnavailableException {
+        return "";
+    }
+
+    /**
+     * A device's configuration in its own words. It has secrets.
+     *
+     * @param source names the request that has given it
+     * @param refusal why the vendor's request has failed, so that this is the XML instead; otherwise empty
+     */
+    record OwnText(String source, String text, String refusal) {
+        @Override
+        public String toString() {
+            return source;
+        }
+    }
+
+    /** Reads the device's own text; empty if no request for it is known. */
+    default Optional<OwnText> ownText() throws BackendRefusedException, BackendUnavailableException {
+        return Optional.empty();
+    }
+
     /**
      * The quirks in how a device shows and deletes its configuration, from its profile.
      *

@@ -114,6 +114,16 @@ public final class ReadOnlyBackend implements Backend {
     }
 
     @Override
+    public String login() throws BackendUnavailableException {
+        return device.login();
+    }
+
+    @Override
+    public Optional<OwnText> ownText() throws BackendRefusedException, BackendUnavailableException {
+        return device.ownText();
+    }
+
+    @Override
     public Habits habits() {
         return device.habits();
     }

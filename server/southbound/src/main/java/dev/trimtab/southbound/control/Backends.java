@@ -5,6 +5,7 @@ import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.log.TargetResult;
+import dev.trimtab.core.log.archive.DeviceVersion;
 import dev.trimtab.core.port.action.ActionHandler;
 import dev.trimtab.core.read.AnswerSource;
 import dev.trimtab.core.read.FetchedState;
@@ -95,6 +96,11 @@ public interface Backends extends AnswerSource {
                     ? new Archiver.Status(status.checked(), problem)
                     : status;
         });
+    }
+
+    /** Ends the doubt about a device's newest version. Returns false if it has got a newer one. */
+    default boolean accept(DeviceVersion version) {
+        return false;
     }
 
     /** As {@link #drift}, for a person. A device is read whole, so that its archive is up to date afterwards. */

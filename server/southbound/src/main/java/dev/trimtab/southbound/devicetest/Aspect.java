@@ -7,6 +7,7 @@ enum Aspect {
     LOGIN,
     CONFIGURATION,
     MODEL,
+    OWN_TEXT,
     STATE,
     SUBSCRIPTION,
     VERIFY,

@@ -5,6 +5,7 @@ import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.Setting;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.model.Path;
+import dev.trimtab.southbound.archive.TextFetches;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.Backend.Reading;
 import dev.trimtab.southbound.backend.BackendRefusedException;
@@ -14,6 +15,7 @@ import dev.trimtab.southbound.observe.DeviceReads;
 import dev.trimtab.southbound.observe.PresentTree;
 import dev.trimtab.southbound.state.StateReport;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** The checks of a device test that only read. They are safe at an observed device. */
@@ -29,6 +31,9 @@ public record ReadTest(TestRun run, Remedies remedies) {
     public void runAll(Supplier<String> noEvents) throws InterruptedException {
         if (login()) {
             TargetSnapshot found = configuration();
+            if (!run.isSilent()) {
+                ownText();
+            }
             if (!run.isSilent()) {
                 new StateTest(run, remedies).runAll(found);
             }
@@ -144,6 +149,32 @@ public record ReadTest(TestRun run, Remedies remedies) {
                 .map(one -> StatePlaces.withoutKeys(one.path()))
                 .distinct()
                 .toList();
+    }
+
+    /** The text has secrets, so neither the row nor its evidence has any of it. */
+    private void ownText() throws InterruptedException {
+        run.nextTopic();
+        Optional<String> off = TextFetches.whyOff(run.model());
+        if (off.isPresent()) {
+            run.skips(Aspect.OWN_TEXT, off.get());
+            return;
+        }
+        String remedy = "Check that the account may send this request, and that the device's release has it.";
+        try {
+            var _ = run.call("read the device's own text", List.of(), () -> {
+                Backend.OwnText text = run.device.ownText().orElse(null);
+                if (text == null) {
+                    run.skips(Aspect.OWN_TEXT, "the vendor's file names no request for it");
+                } else if (text.refusal().isEmpty()) {
+                    run.works(Aspect.OWN_TEXT, "lines in " + text.source() + ": " + text.text().lines().count());
+                } else {
+                    run.fails(Aspect.OWN_TEXT, text.refusal(), remedy + " Until then, the archive keeps the XML.");
+                }
+                return List.of();
+            });
+        } catch (BackendRefusedException | BackendUnavailableException e) {
+            run.fails(Aspect.OWN_TEXT, e.getMessage(), remedy);
+        }
     }
 
     private void events(String absence) {

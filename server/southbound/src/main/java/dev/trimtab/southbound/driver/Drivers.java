@@ -75,7 +75,7 @@ public final class Drivers implements AutoCloseable {
         this.context = parts.context();
         this.backend = parts.backend();
         this.releases = releases;
-        this.archiver = new Archiver(context, backend, archive, edits::announce);
+        this.archiver = new Archiver(context, backend, archive, edits);
         this.savedDescription = new SavedDescription(context, backend, parts.term(), edits);
         this.saver = new StartupSaver(context, backend, parts.term(), edits);
         this.device = new DeviceDriver(parts, setAside, saver);

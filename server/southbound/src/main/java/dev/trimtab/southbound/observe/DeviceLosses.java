@@ -79,6 +79,11 @@ public record DeviceLosses(TargetSnapshot before, long values, List<Path> accoun
         return lost > FEW_VALUES && left(all, 2 * lost + gone) > 0;
     }
 
+    /** The same measure, for values that are counted already. */
+    public static boolean isMost(long lost, long all) {
+        return lost > FEW_VALUES && 2 * lost > all;
+    }
+
     /** Counts down from a number for each value, and stops at zero. */
     private static long left(NormalizedNode node, long number) {
         if (!(node instanceof NormalizedNodeContainer<?> parent)

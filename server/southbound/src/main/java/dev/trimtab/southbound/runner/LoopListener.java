@@ -16,7 +16,7 @@ public record LoopListener(Runner runner, Backend device, UnsavedEdits edits) im
 
     @Override
     public void edited() {
-        edits.announce();
+        edits.edited();
     }
 
     @Override

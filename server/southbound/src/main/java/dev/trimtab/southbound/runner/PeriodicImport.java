@@ -128,6 +128,9 @@ public final class PeriodicImport {
                 .distinct()
                 .toList();
         List<Edit> edits = TreeEdits.edits(stored.model(), device.root(), stored.root());
+        if (edits.stream().map(Edit::path).allMatch(drivers.archiver()::isRestless)) {
+            edits = List.of();
+        }
         TargetSnapshot shown = edits.isEmpty() ? stored : null;
         boolean hasLostMost = !edits.isEmpty() && ImportPlan.isMost(found.deleted(stored), stored);
         String problem = "";

@@ -210,7 +210,7 @@ public final class RoundCommands {
 
     private Event.OfRound write(Command.Write write)
             throws BackendRefusedException, BackendUnavailableException, InterruptedException {
-        drivers.archiver().corrected(write.attempt().plan().corrected());
+        drivers.archiver().writing(write.attempt().plan());
         Event.OfRound result = driver.write(write);
         if (result instanceof Event.Accepted) {
             audit(write.attempt(), AuditEvent.Outcome.DONE);

@@ -32,7 +32,9 @@ public record RightsResource(Authorizer authorizer, People people) {
         Path path = call.query().pathOrRoot("path");
         Principal asked = whose(call.principal(), call.query());
         List<RightDto> rights = Right.all(authorizer, asked, target, path).stream()
-                .filter(right -> right.action() != (target.equals(TargetId.SYSTEM) ? Action.TAKE_OVER : Action.AUDIT))
+                .filter(right -> target.equals(TargetId.SYSTEM)
+                        ? right.action() != Action.TAKE_OVER && right.action() != Action.READ_TEXT
+                        : right.action() != Action.AUDIT)
                 .map(right -> new RightDto(
                         word(right.action()), word(right.access()), each(right.reasons(), RightsResource::dto)))
                 .toList();

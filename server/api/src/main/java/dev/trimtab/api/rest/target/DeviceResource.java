@@ -115,6 +115,8 @@ public record DeviceResource(DeviceViews views) {
                                 version.authors(),
                                 one -> new DeviceAuthorDto(one.user()).withSource(nullIfEmpty(one.source()))))
                 .withPrevious(version.previous())
+                .withDoubted(nullIfFalse(version.isDoubted()))
+                .withLogin(nullIfEmpty(version.login()))
                 .withOtherAuthors(nullIfFalse(version.hasOtherAuthors()));
     }
 }

@@ -41,6 +41,7 @@ import dev.trimtab.feature.alarms.site.PoolAlarms;
 import dev.trimtab.feature.alarms.site.ProbeAlarms;
 import dev.trimtab.feature.alarms.site.SessionAlarms;
 import dev.trimtab.feature.alarms.site.SiteAlarms;
+import dev.trimtab.feature.alarms.source.ArchiveAlarms;
 import dev.trimtab.feature.alarms.source.BackendAlarms;
 import dev.trimtab.feature.alarms.source.EffectAlarms;
 import dev.trimtab.feature.alarms.source.NodeAlarms;
@@ -134,6 +135,7 @@ public final class AlarmsFeature implements Feature {
         own = List.of(
                 backendAlarms,
                 new EffectAlarms(targets, backends),
+                new ArchiveAlarms(kernel, backends::archiveStatus),
                 new ServerAlarms(kernel, supervisor, workflows, disk),
                 new NodeAlarms(cluster, kernel.clock()),
                 new RuleAlarms(targets, () -> configured().rules()),

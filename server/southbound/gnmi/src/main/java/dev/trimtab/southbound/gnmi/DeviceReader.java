@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /** Reads what a backend has at a path: with Get, or with a subscription where it has none. */
 record DeviceReader(GnmiConnection connection, DeviceValues values, Duration timeout) {
@@ -156,6 +157,25 @@ record DeviceReader(GnmiConnection connection, DeviceValues values, Duration tim
         return Optional.of(readings);
     }
 
+    /** Returns the output of a command, which is a path under the origin {@code cli}. */
+    String output(String command) throws BackendRefusedException, BackendUnavailableException {
+        var request = GetRequest.newBuilder().setEncoding(Encoding.ASCII);
+        request.addPathBuilder().setOrigin("cli").addElemBuilder().setName(command);
+        values.paths().prefix().ifPresent(prefix -> request.getPrefixBuilder().setTarget(prefix.getTarget()));
+        try {
+            String text = get(request).stream()
+                    .flatMap(notification -> notification.getUpdateList().stream())
+                    .map(update -> update.getVal().getAsciiVal() + update.getVal().getStringVal())
+                    .collect(Collectors.joining());
+            if (text.isBlank()) {
+                throw new BackendRefusedException("the answer to '" + command + "' has no text");
+            }
+            return text;
+        } catch (StatusRuntimeException e) {
+            throw GnmiStatuses.translated(e);
+        }
+    }
+
     private List<Notification> ask(Path at, DataType type) {
         if (values.paths().profile().getType() == GetType.SUBSCRIBE) {
             return subscribe(List.of(at));
@@ -177,6 +197,10 @@ record DeviceReader(GnmiConnection connection, DeviceValues values, Duration tim
                 .setEncoding(encoding);
         places.forEach(place -> request.addPath(paths.encode(place)));
         paths.prefix().ifPresent(request::setPrefix);
+        return get(request);
+    }
+
+    private List<Notification> get(GetRequest.Builder request) {
         return gNMIGrpc.newBlockingStub(connection.channel())
                 .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS)
                 .get(request.build())

@@ -30,6 +30,11 @@ interface Dialer extends AutoCloseable {
         return ClientInterceptors.intercept(channel, AnswerBounds.READS);
     }
 
+    /** See {@link dev.trimtab.southbound.backend.Backend#login}. */
+    default String login() throws DialException {
+        return "";
+    }
+
     /** Explains a failed call to the operator. */
     String explain(String address, Status status);
 

@@ -300,6 +300,17 @@ final class GnmiBackend implements Backend {
     }
 
     @Override
+    public String login() throws BackendUnavailableException {
+        return connection.login();
+    }
+
+    @Override
+    public Optional<OwnText> ownText() throws BackendRefusedException, BackendUnavailableException {
+        String command = values.paths().profile().vendor().textCommand();
+        return command.isEmpty() ? Optional.empty() : Optional.of(new OwnText("the output of '" + command + "'", reader.output(command), ""));
+    }
+
+    @Override
     public List<Reading> readState(Path at) throws BackendRefusedException, BackendUnavailableException {
         return read(at, GetRequest.DataType.STATE);
     }

@@ -74,6 +74,14 @@ final class GnmiConnection implements AutoCloseable {
         return problem;
     }
 
+    String login() throws BackendUnavailableException {
+        try {
+            return dialer.login();
+        } catch (DialException e) {
+            throw new BackendUnavailableException(String.valueOf(e.getMessage()));
+        }
+    }
+
     /** Returns the current channel. Without a connection, it returns a channel whose calls fail. */
     synchronized Channel channel() {
         if (engine != null) {

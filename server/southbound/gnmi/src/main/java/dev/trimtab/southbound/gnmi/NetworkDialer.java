@@ -206,6 +206,21 @@ final class NetworkDialer implements Dialer {
         }
     }
 
+    /** A token or a certificate has no username, so the name of its credentials stands for it. */
+    @Override
+    public String login() throws DialException {
+        String name = settings.security().credentials();
+        if (name == null || !settings.security().tls()) {
+            return "";
+        }
+        try {
+            String username = source.recent(name).line("username");
+            return username.isEmpty() ? name : username;
+        } catch (CredentialsException e) {
+            throw new DialException(String.valueOf(e.getMessage()));
+        }
+    }
+
     @Override
     public String explain(String address, Status status) {
         return Optional.ofNullable(settings.proxy())

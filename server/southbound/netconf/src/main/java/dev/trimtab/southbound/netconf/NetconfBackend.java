@@ -27,6 +27,7 @@ import dev.trimtab.southbound.netconf.data.XmlData;
 import dev.trimtab.southbound.netconf.session.NetconfSession;
 import dev.trimtab.southbound.netconf.session.RpcException;
 import dev.trimtab.southbound.netconf.xml.XmlElement;
+import dev.trimtab.southbound.netconf.xml.XmlLines;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -239,6 +240,41 @@ final class NetconfBackend implements Backend {
             return readings(codec.get().read(connection.reader().get(SubtreeFilter.ofAll(node))), Path.ROOT);
         } catch (RpcException e) {
             throw new BackendRefusedException(String.valueOf(e.getMessage()));
+        } catch (IOException e) {
+            throw new BackendUnavailableException(String.valueOf(e.getMessage()));
+        }
+    }
+
+    @Override
+    public String login() throws BackendUnavailableException {
+        try {
+            return connection.reader().user();
+        } catch (IOException e) {
+            throw new BackendUnavailableException(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Older releases lack the request of their vendor's file, so a refusal leads to the XML. */
+    @Override
+    public Optional<OwnText> ownText() throws BackendRefusedException, BackendUnavailableException {
+        try {
+            String refusal = "";
+            try {
+                NetconfSession reader = connection.reader();
+                Optional<String> text = reader.profile().text(reader);
+                if (text.isPresent()) {
+                    return Optional.of(new OwnText("the vendor's text", text.get(), ""));
+                }
+            } catch (RpcException e) {
+                if (e.isBusy()) {
+                    throw e;
+                }
+                refusal = String.valueOf(e.getMessage());
+            }
+            XmlElement all = connection.reader().running(Optional.empty());
+            return Optional.of(new OwnText("the XML of get-config", XmlLines.of(all), refusal));
+        } catch (RpcException e) {
+            throw new BackendRefusedException(String.valueOf(e.getMessage())).withStatus(e.tag());
         } catch (IOException e) {
             throw new BackendUnavailableException(String.valueOf(e.getMessage()));
         }

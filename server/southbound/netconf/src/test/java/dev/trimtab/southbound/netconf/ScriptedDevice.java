@@ -52,6 +52,7 @@ final class ScriptedDevice {
                         new ByteArrayInputStream(replies.toString().getBytes(UTF_8)),
                         requests,
                         new CompletableFuture<>(),
+                        "",
                         ""),
                 true,
                 Timeouts.AWAIT,

@@ -119,6 +119,19 @@ record VendorProfile(String name, NetconfFacts facts, boolean usesOwnXml) implem
     }
 
     @Override
+    public Optional<String> text(NetconfSession session) throws IOException, RpcException {
+        if (facts.text().isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(session.read(facts.text())
+                .everything()
+                .filter(one -> one.name().equals(facts.textElement()) && !one.text().isBlank())
+                .findFirst()
+                .orElseThrow(() -> RpcException.notUnderstood("no text in an element " + facts.textElement()))
+                .text());
+    }
+
+    @Override
     public Optional<String> standIn(String module) {
         return has(Habit.CANNOT_GIVE_IETF_NETCONF) && module.equals("ietf-netconf")
                 ? Optional.of(IETF_NETCONF)

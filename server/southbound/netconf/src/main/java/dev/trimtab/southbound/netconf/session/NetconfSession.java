@@ -93,6 +93,11 @@ public final class NetconfSession implements AutoCloseable {
         return transport.identity();
     }
 
+    /** See {@link Transport#user}. */
+    public String user() {
+        return transport.user();
+    }
+
     public boolean isBase11() {
         return isBase11;
     }
@@ -189,11 +194,15 @@ public final class NetconfSession implements AutoCloseable {
 
     /** Sends an operation that is answered with {@code data}, and gives that. */
     public XmlElement data(String operation) throws IOException, RpcException {
+        XmlElement reply = read(operation);
+        return dataOf(reply).orElseThrow(() -> RpcException.notUnderstood("no data, but " + Replies.outline(reply)));
+    }
+
+    /** As {@link #call(String)}, for an operation without effect. Its reply is refused if it is too large. */
+    public XmlElement read(String operation) throws IOException, RpcException {
         boolean wasOpen = isOpen();
         try (var own = new AnswerMemory()) {
-            XmlElement reply = call(operation, AnswerMemory.ofJob().orElse(own));
-            return dataOf(reply)
-                    .orElseThrow(() -> RpcException.notUnderstood("no data, but " + Replies.outline(reply)));
+            return call(operation, AnswerMemory.ofJob().orElse(own));
         } catch (IOException e) {
             if (!wasOpen || !framing.hasExceeded()) {
                 throw e;

@@ -114,4 +114,9 @@ public interface Profile {
     default Optional<String> nextPage(XmlReader.Message reply) {
         return Optional.empty();
     }
+
+    /** Reads the configuration as text; empty if the vendor's file names no request for it. */
+    default Optional<String> text(NetconfSession session) throws IOException, RpcException {
+        return Optional.empty();
+    }
 }

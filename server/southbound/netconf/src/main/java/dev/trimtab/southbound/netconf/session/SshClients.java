@@ -119,6 +119,7 @@ final class SshClients {
                 channel.getInvertedOut(),
                 channel.getInvertedIn(),
                 closed,
-                KeyUtils.getFingerPrint(session.getServerKey()) + mark);
+                KeyUtils.getFingerPrint(session.getServerKey()) + mark,
+                session.getUsername());
     }
 }

@@ -9,5 +9,6 @@ import java.util.concurrent.CompletableFuture;
  *
  * @param closed completes when the connection has ended; to complete it ends the connection
  * @param identity the fingerprint of the host key, with a mark if a second device has that key
+ * @param user the account that has logged in
  */
-public record Transport(InputStream in, OutputStream out, CompletableFuture<Boolean> closed, String identity) {}
+public record Transport(InputStream in, OutputStream out, CompletableFuture<Boolean> closed, String identity, String user) {}
