@@ -442,6 +442,7 @@ paths:
         - {name: at, in: query, description: The time; the newest version when left out., schema: {type: string, format: date-time}}
         - {name: read, in: query, description: 'Reads the device first, unless `at` is given. If that fails, the answer has `problem`.', schema: {type: boolean}}
         - {name: outline, in: query, description: Answers with `lines` in place of `value`., schema: {type: boolean}}
+        - {name: removed, in: query, description: Means the target of this name that was removed last. Only administrators may ask for it., schema: {type: boolean}}
       responses:
         <<: *read-one
         '200':
@@ -460,6 +461,7 @@ paths:
         - {name: until, in: query, description: Only versions before this time., schema: {type: string, format: date-time}}
         - {name: limit, in: query, description: The most versions of a page., schema: {type: integer, minimum: 1, maximum: 1000, default: 50}}
         - {name: before, in: query, description: The `next` of the page before., schema: {type: integer, format: int64, minimum: 1}}
+        - {name: removed, in: query, description: Means the target of this name that was removed last. Only administrators may ask for it., schema: {type: boolean}}
       responses:
         <<: *read-one
         '200':

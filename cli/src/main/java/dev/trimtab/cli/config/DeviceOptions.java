@@ -35,8 +35,11 @@ final class DeviceOptions extends Arguments {
             "shows everything that the device had at this time, or at the end of this day, " + UserTime.EXAMPLES,
             UserTime.class);
 
+    private final Supplier<Boolean> removed =
+            flag("--removed", "shows the archived device of a target that was removed; only for administrators");
+
     boolean areGiven() {
-        return device.get() || at.get().isPresent();
+        return device.get() || removed.get() || at.get().isPresent();
     }
 
     /** The exit code says whether each device could be read. One that cannot is shown as it was last read. */
@@ -76,7 +79,7 @@ final class DeviceOptions extends Arguments {
     }
 
     private DeviceDto read(ApiClient api, String target, ConfigPath path, boolean isOutline) {
-        var call = Call.at(TargetsApi.GET_DEVICE, target, path).query("outline", isOutline ? true : null);
+        var call = Call.at(TargetsApi.GET_DEVICE, target, path).query("outline", isOutline ? true : null).query("removed", removed.get() ? true : null);
         return at.get()
                 .map(time -> call.query("at", time.end()).aboutThePast())
                 .orElseGet(() -> call.query("read", true).longerBy(READ_TIME))

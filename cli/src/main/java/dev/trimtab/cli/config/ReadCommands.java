@@ -46,7 +46,7 @@ public final class ReadCommands {
             if (device.areGiven()) {
                 if (revision.get().isPresent() || depth.get() > 0 || content.get() == Content.state) {
                     throw new WrongInputException(
-                            "--device and --at cannot be used with --revision, --depth or --content state");
+                            "--device, --at and --removed cannot be used with --revision, --depth or --content state");
                 }
                 return device.print(api, targets, path.get(), get.terminal(), output);
             }

@@ -1,8 +1,14 @@
 package dev.trimtab.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.trimtab.core.log.ArchiveLog;
+import dev.trimtab.core.log.encryption.TestKey;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.store.raft.RaftConfigStore;
+import dev.trimtab.store.raft.TestSettings;
 import dev.trimtab.testing.SmallDisk;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -12,6 +18,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +37,25 @@ class DiskReserveTest {
         var disk = new SmallDisk(folder, 210);
         assumeTrue(disk.isPossible(), "this system gives nobody a disk of their own");
         disk.run(Scenario.class);
+    }
+
+    @Test
+    void archiveStopsBeforeTheChangesDo(@TempDir Path folder) throws Exception {
+        var disk = new SmallDisk(folder, 300);
+        assumeTrue(disk.isPossible(), "this system gives nobody a disk of their own");
+        disk.run(GrowingArchive.class);
+    }
+
+    record GrowingArchive() {
+        public static void main(String[] arguments) {
+            try (var store = RaftConfigStore.open(TestSettings.singleNode(Path.of(arguments[0]), TestKey.KEY))) {
+                var series = ArchiveLog.Series.versions(new TargetId("busy"));
+                assertThatThrownBy(() -> IntStream.range(0, 300)
+                                .forEach(_ -> store.archive().append(series, new byte[1 << 20])))
+                        .hasMessageContaining("disk space for the archive");
+                store.requireDiskSpace();
+            }
+        }
     }
 
     record Scenario(RunningServer server, Path disk, int device) {

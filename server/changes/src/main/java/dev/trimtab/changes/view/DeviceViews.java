@@ -1,5 +1,7 @@
 package dev.trimtab.changes.view;
 
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
 import com.google.common.collect.Comparators;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Action;
@@ -24,6 +26,7 @@ import dev.trimtab.southbound.control.BackendController;
 import dev.trimtab.southbound.control.Backends;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.records.ChangeLog;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
@@ -31,7 +34,22 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /** What a target has had at any time: from the archive for a device, and from the history for any other target. Thread-safe. */
-public record DeviceViews(Kernel kernel, PastService past, Backends backends) {
+public record DeviceViews(Kernel kernel, PastService past, Backends backends, Cache<Newest, ArchivedDevice> decoded) {
+    public DeviceViews(Kernel kernel, PastService past, Backends backends) {
+        this(
+                kernel,
+                past,
+                backends,
+                CacheBuilder.newBuilder()
+                        .softValues()
+                        .maximumSize(8)
+                        .expireAfterAccess(Duration.ofMinutes(1))
+                        .build());
+    }
+
+    /** Names a target's newest version, as it is decoded for the hint of {@link #unmanaged}. */
+    public record Newest(long stamp, long addedBy, ServedModel served) {}
+
     /**
      * A target at one time, as a principal may see it.
      *
@@ -84,9 +102,7 @@ public record DeviceViews(Kernel kernel, PastService past, Backends backends) {
                 && backends.driftAndArchive(target).stream()
                         .anyMatch(one -> one.drift().isEmpty());
         ArchivedDevice device = require(present.view().snapshot(), time, null);
-        var visible = new VisibleTarget(
-                TargetView.of(device.snapshot()),
-                kernel.reads().with(principal, device.snapshot()).orElseThrow().visibility());
+        VisibleTarget visible = visible(principal, device);
         if (time != null) {
             return new View(visible, device, null, "");
         }
@@ -96,6 +112,18 @@ public record DeviceViews(Kernel kernel, PastService past, Backends backends) {
                 device,
                 status.checked() == null ? device.time() : Comparators.max(status.checked(), device.time()),
                 status.problem().isEmpty() && isUnread ? "the device cannot be compared now" : status.problem());
+    }
+
+    /** The device of a removed target, in its last version if the time is null. Fails as {@link ArchiveService#removedAt} does. */
+    public View removed(Principal principal, TargetId target, @Nullable Instant time) {
+        ArchivedDevice device = archive().removedAt(principal, target, time == null ? Instant.MAX : time);
+        return new View(visible(principal, device), device, null, "");
+    }
+
+    private VisibleTarget visible(Principal principal, ArchivedDevice device) {
+        return new VisibleTarget(
+                TargetView.of(device.snapshot()),
+                kernel.reads().with(principal, device.snapshot()).orElseThrow().visibility());
     }
 
     /** A version without access control. That of a time has the changes that the device had taken by then. The time and the model are as in {@link #at} and {@link ArchiveService#at}. */
@@ -139,10 +167,16 @@ public record DeviceViews(Kernel kernel, PastService past, Backends backends) {
     /** Says how many visible values below a path only the device had in its newest version; empty if it had none. */
     public Optional<String> unmanaged(VisibleTarget present, Path path) {
         TargetSnapshot configured = present.view().snapshot();
-        if (!archive().hasAny(configured.target()) || backends.isObserved(configured.target())) {
+        TargetId target = configured.target();
+        long stamp = new DeviceArchive(kernel.store(), kernel.clock()).stamp(target);
+        if (stamp == 0 || backends.isObserved(target) || isManagedValue(configured, path)) {
             return Optional.empty();
         }
-        return archive().at(configured, Instant.MAX, configured.served()).flatMap(archived -> {
+        var key = new Newest(stamp, archive().addedBy(target), configured.served());
+        Optional<ArchivedDevice> newest = Optional.ofNullable(decoded.getIfPresent(key))
+                .or(() -> archive().at(configured, Instant.MAX, configured.served()));
+        newest.ifPresent(found -> decoded.put(key, found));
+        return newest.flatMap(archived -> {
             var device = new VisibleTarget(TargetView.of(archived.snapshot()), present.visibility());
             var more = new AtomicInteger();
             device.find(path, Content.CONFIG, false)
@@ -157,5 +191,12 @@ public record DeviceViews(Kernel kernel, PastService past, Backends backends) {
                             + " here that Trimtab does not manage; 'trimtab get --device' shows the device")
                     .filter(_ -> more.get() > 0);
         });
+    }
+
+    private static boolean isManagedValue(TargetSnapshot configured, Path path) {
+        return Nodes.at(configured, path).stream()
+                .limit(1)
+                .anyMatch(one -> Nodes.isValue(one.instance().schema())
+                        && one.instance().path().equals(configured.canonical(path)));
     }
 }

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.awaitility.Awaitility.await;
 
+import com.google.common.collect.ImmutableRangeSet;
+import com.google.common.collect.Range;
 import dev.trimtab.core.command.IdempotencyKey;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.ArchiveLog.Series;
@@ -459,5 +461,17 @@ public interface ConfigStoreContract {
         assertThat(archive.read(last + 2, 1).getFirst().payload()).isEqualTo(large);
         assertThat(archive.newest(Series.versions(LEAF_2))).isEqualTo(last + 2);
         assertThat(store().lastIndex()).isEqualTo(transactions);
+
+        archive.append(Series.texts(LEAF_1), new byte[] {4});
+        archive.replace(
+                ImmutableRangeSet.of(Range.singleton(last + 1)),
+                entry -> Optional.of(new byte[] {2}).filter(_ -> entry.index() == last + 1));
+        archive.append(Series.texts(LEAF_1), new byte[] {5});
+
+        assertThat(archive.before(Series.texts(LEAF_1), Long.MAX_VALUE, 9))
+                .extracting(CommittedTransaction::index)
+                .containsExactly(last + 5, last + 4);
+        assertThat(archive.newestWhere(Series.versions(LEAF_1), entry -> entry.payload()[0] < 3))
+                .hasValueSatisfying(entry -> assertThat(entry.payload()).containsExactly(2));
     }
 }

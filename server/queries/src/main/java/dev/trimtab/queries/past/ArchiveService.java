@@ -1,14 +1,17 @@
 package dev.trimtab.queries.past;
 
+import com.google.common.collect.Comparators;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.TargetChange;
+import dev.trimtab.core.log.ArchiveLog.Series;
 import dev.trimtab.core.log.archive.ArchivedDevice;
 import dev.trimtab.core.log.archive.DeviceArchive;
 import dev.trimtab.core.log.archive.DeviceVersion;
 import dev.trimtab.core.log.history.VisibleChanges;
 import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.TargetId;
@@ -60,8 +63,59 @@ public record ArchiveService(Kernel kernel) {
     /** The versions of one target. Fails with {@code NotFound} if the principal may not read it. */
     public Page versions(Principal reader, TargetId target, Range range, long before, int max) {
         var _ = kernel.reads().read(reader, Action.READ, target);
-        List<DeviceVersion> found = archive().of(target, addedBy(target), before)
-                .dropWhile(version -> !version.time().isBefore(range.until()))
+        return versions(reader, target, addedBy(target), range, before, max);
+    }
+
+    /** The same for the target of that name that was removed last. Fails with {@code Denied} unless the reader is an administrator. */
+    public Page removedVersions(Principal reader, TargetId target, Range range, long before, int max) {
+        Removed removed = removed(reader, Series.versions(target));
+        var bounded = new Range(
+                range.since(), Comparators.min(range.until(), removed.last().plusMillis(1)));
+        return versions(reader, target, removed.addedBy(), bounded, before, max);
+    }
+
+    /** What the device of such a target had at a time. Fails as {@link #removedVersions} does, and with {@code NotFound}. */
+    public ArchivedDevice removedAt(Principal reader, TargetId target, Instant time) {
+        Removed removed = removed(reader, Series.versions(target));
+        DeviceVersion version = archive()
+                .versionAt(target, removed.addedBy(), Comparators.min(time, removed.last()))
+                .orElseThrow(() -> new Failure.NotFound(
+                                "the archive of the removed target " + target + " has no version of that time")
+                        .asException());
+        ServedModel model = kernel.models()
+                .find(version.model())
+                .orElseThrow(() -> new Failure.NotFound("this version needs the model " + version.model()
+                                + ", which the server no longer has; add that model again")
+                        .asException());
+        return ArchivedDevice.of(version, archive().configuration(version), model.model(), model);
+    }
+
+    /** The part of a series that belongs to a removed target, with the time of its last entry. */
+    public record Removed(long addedBy, Instant last) {}
+
+    /** Fails as {@link #removedAt} does. The rights of others go by names and labels, which may now be those of another target. */
+    public Removed removed(Principal reader, Series series) {
+        TargetId target = series.target();
+        if (!kernel.authorizer().decide(reader, Action.ADMIN, TargetId.SYSTEM).isEverything()
+                || !kernel.authorizer().decide(reader, Action.READ, target).allowsAnything()) {
+            throw new Failure.Denied("only administrators read the archive of a removed target").asException();
+        }
+        return kernel.transactions()
+                .earlierTargets()
+                .lives(target)
+                .lastRemoved()
+                .flatMap(life ->
+                        archive().lastBefore(series, life.removedBy()).map(last -> new Removed(life.addedBy(), last)))
+                .orElseThrow(() ->
+                        new Failure.NotFound("the archive has nothing of a removed target " + target).asException());
+    }
+
+    private Page versions(Principal reader, TargetId target, long addedBy, Range range, long before, int max) {
+        Instant last = Comparators.max(range.until(), Instant.EPOCH).minusNanos(1);
+        List<DeviceVersion> found = archive()
+                .upTo(target, addedBy, last)
+                .limit(1)
+                .flatMap(newest -> archive().of(target, addedBy, Math.min(before, newest.index() + 1)))
                 .takeWhile(version -> !version.time().isBefore(range.since()))
                 .limit(max + 1L)
                 .toList();
@@ -86,9 +140,10 @@ public record ArchiveService(Kernel kernel) {
                 : archive().after(target, addedBy(target), time).map(DeviceVersion::time);
     }
 
-    /** Whether a target has had a version. It reads no file. */
+    /** Whether a target has a version of its own. */
     public boolean hasAny(TargetId target) {
-        return archive().stamp(target) != 0;
+        return archive().stamp(target) != 0
+                && archive().versionAt(target, addedBy(target), Instant.MAX).isPresent();
     }
 
     private DeviceVersion seenBy(Principal reader, DeviceVersion version) {

@@ -145,6 +145,8 @@ class ClusterStoreTest implements ConfigStoreContract {
         assertThat(store().archive().before(Series.versions(LEAF_2), Long.MAX_VALUE, 9))
                 .extracting(entry -> entry.payload().length)
                 .containsExactly(1, 100_000);
+        assertThat(store().archive().before(Series.texts(LEAF_1), Long.MAX_VALUE, 9))
+                .hasSize(2);
     }
 
     @Test

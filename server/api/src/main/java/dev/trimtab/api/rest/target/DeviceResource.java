@@ -15,6 +15,7 @@ import dev.trimtab.contract.targets.DeviceVersionDto;
 import dev.trimtab.contract.targets.DeviceVersionsDto;
 import dev.trimtab.contract.targets.SkippedNodeDto;
 import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.log.archive.ArchivedDevice;
 import dev.trimtab.core.log.archive.DeviceVersion;
 import dev.trimtab.core.read.VisibleTarget;
@@ -40,7 +41,10 @@ public record DeviceResource(DeviceViews views) {
     public DeviceDto get(Call<?> call) {
         Query query = call.query();
         Instant at = query.optionalTime("at");
-        DeviceViews.View view = views.at(call.principal(), call.target(), at, query.truth("read", false));
+        boolean isRemoved = query.truth("removed", false);
+        DeviceViews.View view = isRemoved
+                ? views.removed(call.principal(), call.target(), at)
+                : views.at(call.principal(), call.target(), at, query.truth("read", false));
         VisibleTarget visible = view.visible();
         Path path = visible.view().snapshot().canonical(query.pathOrRoot("path"));
         Instance place = visible.resolve(path);
@@ -64,8 +68,10 @@ public record DeviceResource(DeviceViews views) {
                 .withProblem(nullIfEmpty(view.problem()))
                 .withSkipped(archived == null ? null : nullIfEmpty(skipped(archived, visible, place.path())));
         if (isOutline) {
-            var outline = new DeviceOutline(
-                    visible, views.kernel().reads().read(call.principal(), Action.READ, call.target()), at == null);
+            VisibleTarget configured = isRemoved
+                    ? new VisibleTarget(TargetView.of(Nodes.empty(visible.view().snapshot())), visible.visibility())
+                    : views.kernel().reads().read(call.principal(), Action.READ, call.target());
+            var outline = new DeviceOutline(visible, configured, at == null);
             return answer.withLines(match == null ? List.of() : outline.of(match))
                     .withCut(nullIfFalse(outline.isCut()));
         }
@@ -90,17 +96,18 @@ public record DeviceResource(DeviceViews views) {
 
     public DeviceVersionsDto versions(Call<?> call) {
         Query query = call.query();
-        ArchiveService.Page page = views.archive()
-                .versions(
-                        call.principal(),
-                        call.target(),
-                        new ArchiveService.Range(query.time("since", Instant.MIN), query.time("until", Instant.MAX)),
-                        query.number("before", 1, Long.MAX_VALUE, Long.MAX_VALUE),
-                        (int) query.number("limit", 1, VERSIONS_MAX, 50));
+        var range = new ArchiveService.Range(query.time("since", Instant.MIN), query.time("until", Instant.MAX));
+        long before = query.number("before", 1, Long.MAX_VALUE, Long.MAX_VALUE);
+        int max = (int) query.number("limit", 1, VERSIONS_MAX, 50);
+        boolean isRemoved = query.truth("removed", false);
+        ArchiveService.Page page = isRemoved
+                ? views.archive().removedVersions(call.principal(), call.target(), range, before, max)
+                : views.archive().versions(call.principal(), call.target(), range, before, max);
         return new DeviceVersionsDto(each(page.versions(), DeviceResource::dto))
                 .withNext(Dtos.nullIfZero(page.next()))
                 .withProblem(views.backends()
                         .archiveStatus(call.target())
+                        .filter(_ -> !isRemoved)
                         .map(status -> nullIfEmpty(status.problem()))
                         .orElse(null));
     }

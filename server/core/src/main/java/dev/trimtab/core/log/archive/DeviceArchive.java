@@ -216,6 +216,12 @@ public final class DeviceArchive {
                 .map(VersionCodec::decode);
     }
 
+    /** The time of the newest entry that a series has got before a transaction. */
+    public Optional<Instant> lastBefore(Series series, long transaction) {
+        return log.newestWhere(series, entry -> new Entry(entry).transaction() < transaction)
+                .map(entry -> new Entry(entry).time());
+    }
+
     /** The text that a device had at a time; empty if that is not kept. */
     public Optional<DeviceText> textAt(TargetId target, long addedBy, Instant time) {
         return entryAt(Series.texts(target), time)
@@ -236,7 +242,7 @@ public final class DeviceArchive {
         Map<Long, Boolean> runs = new HashMap<>();
         return entries(below, (index, max) -> log.before(Series.versions(target), index, max))
                 .takeWhile(entry -> entry.transaction() >= addedBy)
-                .filter(entry -> !entry.time().equals(later.getAndSet(entry.isCopy() ? entry.time() : Instant.MAX)))
+                .filter(entry -> !entry.time().equals(later.getAndSet(entry.time())))
                 .filter(entry -> !entry.isDeleted() && runs.computeIfAbsent(entry.place().base(), _ -> isKept(entry)));
     }
 
