@@ -500,6 +500,7 @@ paths:
       parameters:
         - {name: at, in: query, description: The time; the newest text when left out., schema: {type: string, format: date-time}}
         - {name: from, in: query, description: Answers with the `difference` since this time in place of `text`., schema: {type: string, format: date-time}}
+        - {name: removed, in: query, description: Means the target of this name that was removed last. Only administrators may ask for it., schema: {type: boolean}}
       responses:
         <<: *read-one
         '200':

@@ -39,6 +39,7 @@ public final class ArchiveCommand {
         var at = archive.optionOf("--at TIME", "with --text: the text of this time, " + UserTime.EXAMPLES, UserTime.class);
         var from = archive.optionOf("--from TIME", "with --text: prints the difference since this time", UserTime.class);
         var file = archive.optionOf("--file FILE", "with --text: saves the exact text in a new file that only you can read", Path.class);
+        var removed = archive.flag("--removed", "reads the archive of a target that was removed; only for administrators");
         var output = archive.output();
         archive.runs(api -> {
             if (showsText.get() ? accepts.get() : (at.get().isPresent() || from.get().isPresent() || file.get().isPresent())) {
@@ -50,13 +51,16 @@ public final class ArchiveCommand {
             if (range.isGiven() && (showsText.get() || accepts.get())) {
                 throw new WrongInputException("--since and --until are only for the list of versions");
             }
+            if (accepts.get() && removed.get()) {
+                throw new WrongInputException("give either --accept or --removed");
+            }
             if (accepts.get()) {
                 output.print(
                         api,
                         Call.of(TargetsApi.ACCEPT_DEVICE_VERSION, target.get()),
                         accepted -> List.of("accepted the version of " + accepted.time()));
             } else if (showsText.get()) {
-                var call = Call.of(TargetsApi.GET_DEVICE_TEXT, target.get())
+                var call = Call.of(TargetsApi.GET_DEVICE_TEXT, target.get()).query("removed", removed.get() ? true : null)
                                 .query("at", at.get().map(UserTime::end).orElse(null))
                                 .query("from", from.get().map(UserTime::end).orElse(null));
                 if (file.get().isPresent()) {
@@ -69,7 +73,7 @@ public final class ArchiveCommand {
                 output.print(
                         api,
                         range.addTo(Call.of(TargetsApi.LIST_DEVICE_VERSIONS, target.get()))
-                                .query("limit", limit.get()),
+                                .query("removed", removed.get() ? true : null).query("limit", limit.get()),
                         ArchiveCommand::table);
             }
             return 0;

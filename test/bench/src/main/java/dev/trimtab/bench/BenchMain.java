@@ -96,6 +96,9 @@ public final class BenchMain {
         if (isAsked(names, "history.")) {
             new HistoryBench(folder).run(name -> isAsked(names, name), show);
         }
+        if (isAsked(names, "archive.")) {
+            new ArchiveBench(folder).run(show);
+        }
         if (isAsked(names, "grid.")) {
             new GridBench(folder).run(show);
         }

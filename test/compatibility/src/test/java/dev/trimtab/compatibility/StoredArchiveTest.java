@@ -28,7 +28,6 @@ class StoredArchiveTest {
             var archive = new DeviceArchive(store, InstantSource.system());
             List<DeviceVersion> all = archive.all(Instant.MIN, Instant.MAX, Long.MAX_VALUE).toList();
 
-            all.forEach(one -> System.out.println("XX " + one + archive.configuration(one)));
             assertThat(all).hasSize(Math.toIntExact(store.archive().lastIndex())).allSatisfy(version -> {
                 assertThat(version.isDoubted()).isFalse();
                 assertThat(version.login()).isEmpty();
@@ -36,7 +35,7 @@ class StoredArchiveTest {
             });
             DeviceVersion last = all.getFirst();
             DeviceVersion.Configuration stored = archive.configuration(last);
-            assertThat(stored.json()).contains("net:net");
+            assertThat(stored.json()).isEqualTo("{\"radio:radio\":{\"name\":\"roof\",\"power\":10}}");
 
             assertThat(archive.accept(last)).isTrue();
 

@@ -74,6 +74,9 @@ class RemovedArchiveTest {
         assertThat(operator.run("get", "-t", "reused", "--removed").text())
                 .contains("only administrators")
                 .doesNotContain("first-owner");
+        assertThat(run("archive", "reused", "--removed")).contains(first).doesNotContain(second);
+        assertThat(operator.run("archive", "reused", "--removed").text()).contains("only administrators");
+        assertThat(operator.run("archive", "reused", "--removed", "--text").text()).contains("only administrators");
         assertThat(admin.run("get", "-t", "never", "--removed").text()).contains("has nothing of a removed target");
     }
 

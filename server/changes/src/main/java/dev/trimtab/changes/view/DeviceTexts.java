@@ -1,14 +1,16 @@
 package dev.trimtab.changes.view;
 
+import com.google.common.collect.Comparators;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.log.ArchiveLog;
 import dev.trimtab.core.log.archive.DeviceArchive;
 import dev.trimtab.core.log.archive.DeviceText;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.queries.past.ArchiveService;
 import dev.trimtab.southbound.archive.TextFetches;
-import dev.trimtab.southbound.records.ChangeLog;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -27,17 +29,30 @@ public record DeviceTexts(Kernel kernel) {
     public DeviceText at(Principal reader, TargetId target, @Nullable Instant time) {
         Optional<String> off = TextFetches.whyOff(
                 kernel.reads().read(reader, Action.READ, target).model());
-        if (!kernel.authorizer().decide(reader, Action.READ_TEXT, target).isEverything()) {
-            throw new Failure.Denied("the text of a device has its secrets, and needs the right read-text on all of target " + target).asException();
-        }
+        requireRight(reader, target);
         return new DeviceArchive(kernel.store(), kernel.clock())
-                .textAt(target, new ChangeLog(kernel.store(), kernel.transactions().earlierTargets()).addedBy(target), time == null ? Instant.MAX : time)
+                .textAt(target, new ArchiveService(kernel).addedBy(target), time == null ? Instant.MAX : time)
                 .filter(_ -> off.isEmpty())
                 .orElseThrow(() -> new Failure.NotFound("the archive has no text of target " + target
                                 + (time == null ? "" : " as old as " + time)
                                 + off.map(reason -> ": " + reason)
                                         .orElse("; 'trimtab targets test " + target + "' tries the request"))
                         .asException());
+    }
+
+    /** The same for the target of that name that was removed last. Fails as {@link ArchiveService#removed} does. */
+    public DeviceText ofRemoved(Principal reader, TargetId target, @Nullable Instant time) {
+        ArchiveService.Removed removed = new ArchiveService(kernel).removed(reader, ArchiveLog.Series.texts(target));
+        requireRight(reader, target);
+        return new DeviceArchive(kernel.store(), kernel.clock())
+                .textAt(target, removed.addedBy(), time == null ? removed.last() : Comparators.min(time, removed.last()))
+                .orElseThrow(() -> new Failure.NotFound("the archive of the removed target " + target + " has no text of that time").asException());
+    }
+
+    private void requireRight(Principal reader, TargetId target) {
+        if (!kernel.authorizer().decide(reader, Action.READ_TEXT, target).isEverything()) {
+            throw new Failure.Denied("the text of a device has its secrets, and needs the right read-text on all of target " + target).asException();
+        }
     }
 
     /** Returns the hunks of a unified diff; empty if the texts are the same. */

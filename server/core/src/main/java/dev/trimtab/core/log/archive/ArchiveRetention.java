@@ -228,9 +228,9 @@ public final class ArchiveRetention {
             bases.add(one.run().base);
             places.add(Range.closed(one.run().base, one.run().last));
         }
-        log.replace(places, logged -> Optional.of(new Entry(logged))
+        log.replace(places, logged -> Optional.of(new ArchiveEntry(logged))
                 .filter(entry -> !entry.isDeleted() && bases.contains(entry.place().base()))
-                .map(Entry::deleted));
+                .map(ArchiveEntry::deleted));
         runs.all().values().forEach(list -> list.removeIf(run -> bases.contains(run.base)));
     }
 

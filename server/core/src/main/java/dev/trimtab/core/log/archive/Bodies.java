@@ -16,9 +16,9 @@ record Bodies(ArchiveLog log) {
     private static final int RUN_BYTES_MIN = 32 * 1024;
 
     /** Returns the entry at an index, unless it is deleted. */
-    Optional<Entry> entry(long index) {
+    Optional<ArchiveEntry> entry(long index) {
         return log.read(index, 1).stream()
-                .map(Entry::new)
+                .map(ArchiveEntry::new)
                 .filter(entry -> entry.index() == index && !entry.isDeleted())
                 .findFirst();
     }
@@ -29,29 +29,29 @@ record Bodies(ArchiveLog log) {
     }
 
     /** @param last the entry whose run it may continue; null to begin a run */
-    byte[] payload(@Nullable Entry last, boolean isCopy, boolean isDoubted, byte[] summary, byte[] body) {
-        List<Entry> chain = last == null ? List.of() : chain(last.index());
+    byte[] payload(@Nullable ArchiveEntry last, boolean isCopy, boolean isDoubted, byte[] summary, byte[] body) {
+        List<ArchiveEntry> chain = last == null ? List.of() : chain(last.index());
         if (!chain.isEmpty()) {
-            Entry base = chain.getFirst();
-            Entry.Place before = chain.getLast().place();
+            ArchiveEntry base = chain.getFirst();
+            ArchiveEntry.Place before = chain.getLast().place();
             int number = before.number() + 1;
-            List<Entry> parents = chain.subList(0, Integer.bitCount(number));
+            List<ArchiveEntry> parents = chain.subList(0, Integer.bitCount(number));
             byte[] difference = VersionCodec.packed(out -> ByteDelta.write(join(parents), body, out));
             long room = before.number() == 0 ? Math.max(base.logged().payload().length, RUN_BYTES_MIN) : before.room();
             if (difference.length <= room) {
-                var place = new Entry.Place(
+                var place = new ArchiveEntry.Place(
                         number, base.index(), parents.getLast().index(), room - difference.length - summary.length);
-                return Entry.payload(isCopy, isDoubted, place, summary, difference);
+                return ArchiveEntry.payload(isCopy, isDoubted, place, summary, difference);
             }
         }
-        return Entry.payload(isCopy, isDoubted, Entry.Place.BASE, summary, VersionCodec.packed(out -> out.write(body)));
+        return ArchiveEntry.payload(isCopy, isDoubted, ArchiveEntry.Place.BASE, summary, VersionCodec.packed(out -> out.write(body)));
     }
 
     /** The base first; empty if one of them is deleted. */
-    private List<Entry> chain(long index) {
-        List<Entry> chain = new ArrayList<>();
+    private List<ArchiveEntry> chain(long index) {
+        List<ArchiveEntry> chain = new ArrayList<>();
         for (long next = index; next != 0; next = chain.getLast().place().parent()) {
-            Optional<Entry> entry = entry(next);
+            Optional<ArchiveEntry> entry = entry(next);
             if (entry.isEmpty()) {
                 return List.of();
             }
@@ -60,9 +60,9 @@ record Bodies(ArchiveLog log) {
         return chain.reversed();
     }
 
-    private static byte[] join(List<Entry> chain) {
+    private static byte[] join(List<ArchiveEntry> chain) {
         byte[] body = VersionCodec.unpacked(chain.getFirst().body(), DataInputStream::readAllBytes);
-        for (Entry entry : chain.subList(1, chain.size())) {
+        for (ArchiveEntry entry : chain.subList(1, chain.size())) {
             byte[] earlier = body;
             body = VersionCodec.unpacked(entry.body(), in -> ByteDelta.read(earlier, in));
         }

@@ -91,14 +91,14 @@ public final class DeviceArchive {
         Lock lock = writing.get(series);
         lock.lock();
         try {
-            Optional<Entry> last = log.newestWhere(series, _ -> true).map(Entry::new);
+            Optional<ArchiveEntry> last = log.newestWhere(series, _ -> true).map(ArchiveEntry::new);
             byte[] payload = bodies.payload(
                     last.filter(one -> one.transaction() >= since).orElse(null), false, isDoubted, summary, body);
             // Users name a version by its time, so no two of a target have the same.
             Instant earliest = last.map(one -> one.time().plusMillis(1)).orElse(Instant.EPOCH);
             append(series, now -> {
                 Instant time = Comparators.max(now, earliest);
-                return Entry.stamp(payload, time, time, store.lastIndex());
+                return ArchiveEntry.stamp(payload, time, time, store.lastIndex());
             });
         } finally {
             lock.unlock();
@@ -119,14 +119,14 @@ public final class DeviceArchive {
         Lock lock = writing.get(series);
         lock.lock();
         try {
-            Entry entry = bodies.entry(index).orElse(null);
+            ArchiveEntry entry = bodies.entry(index).orElse(null);
             byte[] body = log.newest(series) == index ? bodies.read(index).orElse(null) : null;
             if (entry == null || body == null) {
                 return false;
             }
             byte[] payload =
                     bodies.payload(accepts ? entry : null, true, entry.isDoubted() && !accepts, entry.summary(), body);
-            append(series, now -> Entry.stamp(payload, now, entry.time(), entry.transaction()));
+            append(series, now -> ArchiveEntry.stamp(payload, now, entry.time(), entry.transaction()));
             return true;
         } finally {
             lock.unlock();
@@ -148,7 +148,7 @@ public final class DeviceArchive {
         try {
             Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
             long last = log.lastIndex();
-            Instant stored = last == 0 ? now : new Entry(log.read(last, 1).getFirst()).stored();
+            Instant stored = last == 0 ? now : new ArchiveEntry(log.read(last, 1).getFirst()).stored();
             latest = Stream.of(latest, stored)
                     .filter(time -> time.isBefore(now.plus(CLOCK_STEP_MAX)))
                     .reduce(now, Comparators::max);
@@ -182,8 +182,8 @@ public final class DeviceArchive {
     /** The oldest version that is kept of those after a time. */
     public Optional<DeviceVersion> after(TargetId target, long addedBy, Instant time) {
         Series series = Series.versions(target);
-        Predicate<Entry> isLater = entry -> entry.time().isAfter(time) && entry.transaction() >= addedBy;
-        Entry next = successor(series, isLater.negate()).orElse(null);
+        Predicate<ArchiveEntry> isLater = entry -> entry.time().isAfter(time) && entry.transaction() >= addedBy;
+        ArchiveEntry next = successor(series, isLater.negate()).orElse(null);
         while (next != null && !isKept(next)) {
             // The deleted entries are nearly always the oldest ones. If not, this passes some that are kept.
             long gone = next.index();
@@ -194,10 +194,10 @@ public final class DeviceArchive {
     }
 
     /** The entry that follows the newest early one. */
-    private Optional<Entry> successor(Series series, Predicate<Entry> isEarly) {
-        var oldestLate = new AtomicReference<@Nullable Entry>();
+    private Optional<ArchiveEntry> successor(Series series, Predicate<ArchiveEntry> isEarly) {
+        var oldestLate = new AtomicReference<@Nullable ArchiveEntry>();
         var _ = log.newestWhere(series, logged -> {
-            var entry = new Entry(logged);
+            var entry = new ArchiveEntry(logged);
             boolean isLate = !isEarly.test(entry);
             if (isLate) {
                 oldestLate.set(entry);
@@ -218,8 +218,8 @@ public final class DeviceArchive {
 
     /** The time of the newest entry that a series has got before a transaction. */
     public Optional<Instant> lastBefore(Series series, long transaction) {
-        return log.newestWhere(series, entry -> new Entry(entry).transaction() < transaction)
-                .map(entry -> new Entry(entry).time());
+        return log.newestWhere(series, entry -> new ArchiveEntry(entry).transaction() < transaction)
+                .map(entry -> new ArchiveEntry(entry).time());
     }
 
     /** The text that a device had at a time; empty if that is not kept. */
@@ -231,13 +231,13 @@ public final class DeviceArchive {
                                 entry.time(), new String(entry.summary(), UTF_8), new String(body, UTF_8))));
     }
 
-    private Optional<Entry> entryAt(Series series, Instant time) {
-        return log.newestWhere(series, entry -> !new Entry(entry).time().isAfter(time))
-                .map(Entry::new);
+    private Optional<ArchiveEntry> entryAt(Series series, Instant time) {
+        return log.newestWhere(series, entry -> !new ArchiveEntry(entry).time().isAfter(time))
+                .map(ArchiveEntry::new);
     }
 
     /** Of a version and its copies, only the newest entry counts. */
-    private Stream<Entry> kept(TargetId target, long addedBy, long below) {
+    private Stream<ArchiveEntry> kept(TargetId target, long addedBy, long below) {
         var later = new AtomicReference<>(Instant.MAX);
         Map<Long, Boolean> runs = new HashMap<>();
         return entries(below, (index, max) -> log.before(Series.versions(target), index, max))
@@ -247,7 +247,7 @@ public final class DeviceArchive {
     }
 
     /** A run is deleted from its base on. */
-    private boolean isKept(Entry entry) {
+    private boolean isKept(ArchiveEntry entry) {
         return !entry.isDeleted()
                 && (entry.place().number() == 0
                         || bodies.entry(entry.place().base()).isPresent());
@@ -296,15 +296,15 @@ public final class DeviceArchive {
     }
 
     /** Most callers want only the first entry, so the batches begin small. */
-    private static Stream<Entry> entries(
+    private static Stream<ArchiveEntry> entries(
             long below, BiFunction<Long, Integer, List<CommittedTransaction>> before) {
-        return Streams.stream(new AbstractIterator<Entry>() {
+        return Streams.stream(new AbstractIterator<ArchiveEntry>() {
             private Iterator<CommittedTransaction> batch = Collections.emptyIterator();
             private long index = below;
             private int size = 1;
 
             @Override
-            protected @Nullable Entry computeNext() {
+            protected @Nullable ArchiveEntry computeNext() {
                 if (!batch.hasNext()) {
                     batch = before.apply(index, size).iterator();
                     size = Math.min(2 * size, BATCH_MAX);
@@ -314,7 +314,7 @@ public final class DeviceArchive {
                 }
                 CommittedTransaction next = batch.next();
                 index = next.index();
-                return new Entry(next);
+                return new ArchiveEntry(next);
             }
         });
     }
@@ -337,7 +337,7 @@ public final class DeviceArchive {
         long high = log.lastIndex() + 1;
         while (low < high) {
             long middle = (low + high) >>> 1;
-            if (new Entry(log.read(middle, 1).getFirst()).stored().isBefore(time)) {
+            if (new ArchiveEntry(log.read(middle, 1).getFirst()).stored().isBefore(time)) {
                 low = middle + 1;
             } else {
                 high = middle;

@@ -28,7 +28,7 @@ final class Runs {
         long bytes;
         boolean hasUndoubted;
 
-        private Run(Entry first) {
+        private Run(ArchiveEntry first) {
             base = first.place().base();
             stored = first.stored().toEpochMilli();
             time = first.time().toEpochMilli();
@@ -43,13 +43,13 @@ final class Runs {
     /** Returns the runs of each series, the oldest first. The caller removes those that it has deleted. */
     Map<Series, List<Run>> all() {
         for (long last = log.lastIndex(); read < last; ) {
-            log.read(read + 1, READ_MAX).stream().map(Entry::new).forEach(this::note);
+            log.read(read + 1, READ_MAX).stream().map(ArchiveEntry::new).forEach(this::note);
         }
         bySeries.values().removeIf(List::isEmpty);
         return bySeries;
     }
 
-    private void note(Entry entry) {
+    private void note(ArchiveEntry entry) {
         read = entry.index();
         if (entry.isDeleted()) {
             return;

@@ -25,7 +25,7 @@ import java.util.function.UnaryOperator;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
 
-/** The summaries and the bodies of {@linkplain Entry entries}. */
+/** The summaries and the bodies of {@linkplain ArchiveEntry entries}. */
 final class VersionCodec {
     private VersionCodec() {}
 
@@ -69,7 +69,7 @@ final class VersionCodec {
         StoreFormat.writeList(content.announced(), out, (time, to) -> to.writeLong(time.toEpochMilli()));
     }
 
-    static DeviceVersion decode(Entry entry) {
+    static DeviceVersion decode(ArchiveEntry entry) {
         byte[] summary = unpacked(entry.summary(), DataInputStream::readAllBytes);
         return read(new ByteArrayInputStream(summary), in -> {
             long previous = in.readLong();

@@ -10,7 +10,7 @@ import java.util.Arrays;
  * An entry of the archive: a head of fixed size, a summary and a body. The last two are compressed each by itself, so a list of versions
  * unpacks no configuration. Format 1 has a shorter head, and each of its entries is a base. Source: ADR 244.
  */
-record Entry(CommittedTransaction logged) {
+record ArchiveEntry(CommittedTransaction logged) {
     private static final byte FORMAT = 2;
     private static final int KIND_AT = 1;
     private static final int STORED_AT = 2;
@@ -37,7 +37,7 @@ record Entry(CommittedTransaction logged) {
         static final Place BASE = new Place(0, 0, 0, 0);
     }
 
-    Entry {
+    ArchiveEntry {
         if (logged.payload()[0] < 1 || logged.payload()[0] > FORMAT) {
             throw new IllegalStateException(
                     "entry " + logged.index() + " of the archive has the unknown format " + logged.payload()[0]);
