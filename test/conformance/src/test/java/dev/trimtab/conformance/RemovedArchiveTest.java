@@ -98,6 +98,16 @@ class RemovedArchiveTest {
         assertThat(device.configuration("back").orElseThrow()).contains("on-friday");
     }
 
+    @Test
+    void targetWithoutADeviceDoesNotPassForTheDeviceThatHadItsName() {
+        add("plain", "of-the-device");
+        read("plain");
+        run("targets", "remove", "plain", "--yes");
+        send("POST", "/api/v1/targets", "{\"name\": \"plain\", \"model\": \"switch\", \"version\": \"1.0.0\"}");
+
+        assertThat(run("get", "-t", "plain", "--device")).contains("has no device");
+    }
+
     private void add(String name, String description) {
         describe(name, description);
         send("POST", "/api/v1/targets", """

@@ -42,10 +42,13 @@ public record DeviceTexts(Kernel kernel) {
 
     /** The same for the target of that name that was removed last. Fails as {@link ArchiveService#removed} does. */
     public DeviceText ofRemoved(Principal reader, TargetId target, @Nullable Instant time) {
-        ArchiveService.Removed removed = new ArchiveService(kernel).removed(reader, ArchiveLog.Series.texts(target));
+        var archive = new ArchiveService(kernel);
+        ArchiveService.Removed removed = archive.removed(reader, ArchiveLog.Series.texts(target));
         requireRight(reader, target);
+        Optional<String> off = TextFetches.whyOff(archive.removedAt(reader, target, Instant.MAX).snapshot().model());
         return new DeviceArchive(kernel.store(), kernel.clock())
                 .textAt(target, removed.addedBy(), time == null ? removed.last() : Comparators.min(time, removed.last()))
+                .filter(_ -> off.isEmpty())
                 .orElseThrow(() -> new Failure.NotFound("the archive of the removed target " + target + " has no text of that time").asException());
     }
 
