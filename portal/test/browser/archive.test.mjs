@@ -101,6 +101,44 @@ it('puts a switch back to an earlier time in 6 clicks', { timeout: 180_000 }, as
   await until('kept-1', text => text.includes('"mtu":9000'));
 });
 
+it('compares the device with a revision, and revives no account without consent', { timeout: 180_000 }, async () => {
+  const { revision } = await portal.request('GET', '/api/v1/targets/kept-1');
+  await device.configure('kept-1', '/interfaces/interface[name=eth1]', { mtu: 1300 });
+  const page = await portal.signedIn(`targets/kept-1/compare?from=${revision}`);
+  await page.getByRole('row', { name: /9000.*1300/ }).waitFor();
+  await look(portal, page, 'archive compare');
+
+  const { transactions } = await portal.request('GET', '/api/v1/transactions?target=kept-1');
+  const withIntruder = transactions.findLast(one => one.targets[0].imported).targets[0].revision;
+  await page.getByLabel('From').selectOption(String(withIntruder));
+  await page.getByText('intruder').first().waitFor();
+  await button(page, `Restore revision ${withIntruder}`).click();
+  await page.getByText('revives the account').waitFor();
+  assert.ok(await button(page, 'Restore it now').isDisabled());
+  await look(portal, page, 'archive revision');
+
+  await page.getByLabel('From').selectOption(String(revision));
+  await page.getByRole('row', { name: /9000.*1300/ }).waitFor();
+  await button(page, `Restore revision ${revision}`).click();
+  await button(page, 'Restore it now').click();
+  await page.waitForURL(/history\/\d+/);
+  await until('kept-1', text => text.includes('"mtu":9000') && !text.includes('intruder'));
+});
+
+it("shows a port with the device's values, and not with the model's defaults", { timeout: 180_000 }, async () => {
+  await device.configure('kept-1', '/interfaces/interface[name=eth5]', { mtu: 9100, enabled: false });
+  await until('kept-1', text => text.includes('9100'));
+
+  const page = await portal.signedIn('targets/kept-1/ports');
+  await page.getByRole('row', { name: /eth5.*switched off.*9100/ }).waitFor();
+  await look(portal, page, 'archive ports');
+
+  const list = await portal.signedIn('targets/kept-1?path=/interfaces/interface');
+  await list.getByRole('row', { name: /eth1.*9000/ }).waitFor();
+  assert.equal(await list.getByRole('cell', { name: '1500' }).count(), 0);
+  await look(portal, list, 'archive list');
+});
+
 it('does not call the first value of a port a new port', async () => {
   const operations = [{ operation: 'update', target: 'kept-1', path: '/interfaces/interface[name=eth7]/mtu', value: 1600 }];
 
@@ -124,6 +162,23 @@ it('compares a switch with a spare, and replaces it', { timeout: 180_000 }, asyn
   await page.waitForURL(/history\/\d+/);
   await until('kept-2', text => text.includes('deny-all'));
   assert.deepEqual((await portal.request('GET', '/api/v1/targets/kept-1/diff?other=kept-2&read=true')).edits, []);
+});
+
+it('marks a version that has lost most of the device, until somebody accepts it', { timeout: 180_000 }, async () => {
+  const rule = Array.from({ length: 40 }, (_, index) => ({ name: `rule-${index}`, action: 'permit', port: 100 + index }));
+  await device.configure('kept-1', '/acl', { rule });
+  await until('kept-1', text => text.includes('rule-39'));
+  await device.command('kept-1 /acl');
+  await until('kept-1', text => !text.includes('rule-39'));
+
+  const page = await portal.signedIn('targets/kept-1/device');
+  await page.getByText('doubted', { exact: true }).waitFor();
+  await look(portal, page, 'archive doubted');
+  await button(page, 'Restore the last good version').click();
+  await page.getByText(/has lost most of the device, and nobody has accepted it/).waitFor();
+  await button(page, 'Leave it').click();
+  await button(page, 'Accept this version').click();
+  await page.getByRole('region', { name: 'Doubted version' }).waitFor({ state: 'detached' });
 });
 
 it("says on a device's page that its archive is turned off", { timeout: 180_000 }, async () => {

@@ -45,11 +45,11 @@ it('adds the routers of a file with picked columns, and finds their model', asyn
   await page.getByText('The model device 1.0.0 fits best').waitFor();
   await look(portal, page, 'routers from a file');
   await page.getByRole('button', { name: 'Add 2 routers' }).click();
-  await page.getByText('1 of 2 imported').waitFor();
-  await page.getByText('Not imported', { exact: true }).waitFor();
+  await page.getByText('1 of 1 imported. 1 added with nothing to import.').waitFor();
+  assert.equal(await page.getByText('Not imported', { exact: true }).count(), 0);
   await look(portal, page, 'imported routers');
   await device.configure('empty', '/system', { hostname: 'late' });
-  await page.getByRole('button', { name: 'Try again' }).click();
+  await page.getByRole('button', { name: 'Read again' }).click();
   await page.getByText('2 of 2 imported').waitFor();
 
   assert.equal((await portal.request('GET', '/api/v1/targets/koeln-1/data?path=/system')).hostname, 'cologne');

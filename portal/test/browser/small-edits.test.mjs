@@ -103,7 +103,8 @@ it('verifies a change, and shows why it was undone', async test => {
   await page.getByRole('row', { name: /lost small-1 telnet Compliance rule small none violated none/ }).waitFor();
 });
 
-it('goes back to the time before the imports, and keeps what the switch had then', async () => {
+it('goes back to the revision before the imports without an archive, and keeps what the switch had then', async () => {
+  await portal.request('PATCH', '/system/v1.0.x/system/system/targets/target/small-2/connection', { archive: false });
   await portal.request('POST', '/api/v1/targets/small-2/import');
   const page = await portal.signedIn('targets/small-2/compare?from=1');
   await button(page, 'Restore revision 1').click();

@@ -22,6 +22,14 @@ export class Archive {
     return this.http.get(url('/api/v1/targets/{target}/versions', { target }), { limit }, signal);
   }
 
+  accept(target: string): Promise<unknown> {
+    return this.http.send('POST', url('/api/v1/targets/{target}/versions/accept', { target }));
+  }
+
+  text(target: string, query: QueryOf<'/api/v1/targets/{target}/text', 'get'>, signal?: AbortSignal) {
+    return this.http.get(url('/api/v1/targets/{target}/text', { target }), query, signal);
+  }
+
   difference(
     target: string,
     query: QueryOf<'/api/v1/targets/{target}/diff', 'get'>,

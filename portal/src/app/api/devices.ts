@@ -99,10 +99,11 @@ export class Devices {
   }
 
   /**
-   * Gives what stays on the device because it does not fit the model, and the rules that it breaks. The connection of a new target takes a moment.
+   * Gives what stays on the device because it does not fit the model, and the rules that it breaks. A spare may have nothing.
+   * The connection of a new target takes a moment.
    * `builtModel` is the entry of a model that was just built for this device, which is then the judge of its rules.
    */
-  async import(target: string, builtModel = ''): Promise<string[]> {
+  async import(target: string, builtModel = ''): Promise<string[] | 'empty'> {
     for (let poll = 0; poll < POLLS; poll++) {
       const { state } = await this.http.get(url('/api/v1/targets/{target}', { target }));
       if (state?.connection === 'connected' || state?.['last-error']) break;
@@ -120,6 +121,7 @@ export class Devices {
     }
     const { configuration, foreign, violations = [], warnings = [] } = preview;
     if (!Object.keys(configuration ?? {}).length) {
+      if (!foreign.length) return 'empty';
       throw Problem.local("It shows no configuration that fits the model. Check the model, the vendor profile and the login's rights.");
     }
     await this.http.send('POST', place);

@@ -1,7 +1,6 @@
 import { inject, Injectable } from '@angular/core';
 import type { components } from '@api';
 import { formatPath, Path } from '../model/path';
-import { Edit } from './change-sets';
 import { Http } from './http';
 import { Transaction } from './transactions';
 import { url } from './url';
@@ -12,18 +11,12 @@ export type Cause = Pick<Transaction, 'transaction' | 'time' | 'principal' | 'co
 /** Who set the leaves at a place last. */
 export type Blame = components['schemas']['Blame'];
 
-/** What became of a target: its earlier revisions, and who set what. */
+/** Who has set the values of a target. */
 @Injectable({ providedIn: 'root' })
 export class Past {
   private readonly http = inject(Http);
 
   blame(target: string, path: Path, signal?: AbortSignal): Promise<Blame> {
     return this.http.get(url('/api/v1/targets/{target}/blame', { target }), { path: formatPath(path) }, signal);
-  }
-
-  /** What changes from one revision to another, in either direction; to the present one where `to` is left out. */
-  async difference(target: string, from: number, to?: number, signal?: AbortSignal): Promise<Edit[]> {
-    const { edits } = await this.http.get(url('/api/v1/targets/{target}/diff', { target }), { from, to }, signal);
-    return edits.map(edit => ({ target, ...edit }));
   }
 }

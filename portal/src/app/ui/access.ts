@@ -27,7 +27,7 @@ export function callAccess(target: Signal<string>, path: Signal<Path>): () => Ac
   return accessFor('call', target, path);
 }
 
-function accessFor(action: Action, target: Signal<string>, path: Signal<Path>): () => Access {
+export function accessFor(action: Action, target: Signal<string>, path: Signal<Path>): () => Access {
   const rights = inject(Rights);
   const access = resource({
     params: () => ({ target: target(), path: path(), version: rights.version() }),

@@ -22,6 +22,11 @@ export function viewOfPage(): View {
   return { revision, query: computed(() => (revision() ? { revision: revision() } : basket.view())) };
 }
 
+/** A page of a device shows no defaults, since the device may have a value that Trimtab does not manage. */
+export function defaultsAt(isDevice: boolean): Query {
+  return isDevice ? { defaults: false } : {};
+}
+
 /** Says that a page shows the past, and leads back. */
 @Component({
   selector: 'tt-past-note',

@@ -1,28 +1,33 @@
-import { Component, computed, inject, input, resource } from '@angular/core';
+import { Component, computed, inject, input, linkedSignal, resource } from '@angular/core';
 import { Router, RouterLink } from '@angular/router';
+import { Archive, GoBack } from '../../api/archive';
 import { Edit } from '../../api/change-sets';
-import { Past } from '../../api/past';
-import { Transactions } from '../../api/transactions';
+import { editsOf, Transactions } from '../../api/transactions';
 import { Basket } from '../../api/basket';
 import { named } from '../../model/objects';
 import { contains, parsePath } from '../../model/path';
+import { Ago } from '../../ui/ago';
 import { Attempt } from '../../ui/attempt';
 import { Crumbs } from '../../ui/crumbs';
 import { EditsTable } from '../../ui/edits-table';
 import { Empty } from '../../ui/empty';
 import { ProblemNote } from '../../ui/problem-note';
+import { RestoreCard } from '../device/restore-card';
 
 const REVISIONS_MAX = 100;
 
-/** The difference between two revisions of a target, or of an object in it, and the way back to the older one. */
+/**
+ * The difference between two revisions of a target, or of an object in it, and the way back to the older one. For a device with an archive, a
+ * revision stands for all that the device had when it got that revision.
+ */
 @Component({
   selector: 'tt-compare',
-  imports: [Crumbs, EditsTable, Empty, ProblemNote, RouterLink],
+  imports: [Ago, Crumbs, EditsTable, Empty, ProblemNote, RestoreCard, RouterLink],
   templateUrl: './compare.html',
   styleUrl: './compare.scss',
 })
 export class ComparePage {
-  private readonly past = inject(Past);
+  private readonly archive = inject(Archive);
   private readonly transactions = inject(Transactions);
   private readonly basket = inject(Basket);
   private readonly router = inject(Router);
@@ -60,10 +65,16 @@ export class ComparePage {
       ...others.map(revision => ({ revision, text: String(revision) })),
     ].sort((a, b) => b.revision - a.revision);
   });
-  protected readonly edits = resource({
+  protected readonly difference = resource({
     params: () => this.sides(),
-    loader: async ({ params: { from, to }, abortSignal }) => this.here(await this.past.difference(this.target(), from, to, abortSignal)),
+    loader: async ({ params: { from, to }, abortSignal }) => {
+      const found = await this.archive.difference(this.target(), { from, to, device: true, read: true }, abortSignal);
+      return { ...found, edits: this.here(editsOf([found])) };
+    },
   });
+  /** The time of the older side, if devices are compared. */
+  protected readonly time = computed(() => (this.difference.hasValue() ? this.difference.value().from.time : undefined));
+  protected readonly back = linkedSignal<unknown, GoBack | undefined>({ source: this.sides, computation: () => undefined });
 
   /** A change of something around the object counts too: it may have come or gone with it. */
   private here(edits: Edit[]): Edit[] {
@@ -76,6 +87,7 @@ export class ComparePage {
 
   /** The server finds what leads back to the older revision. That is reviewed like any other change. */
   protected async restore(): Promise<void> {
+    if (this.time()) return this.back.set({ target: this.target(), revision: this.sides()!.from, path: this.path() });
     await this.attempt.run(async () => {
       await this.basket.goBack(this.target(), this.sides()!.from, this.path());
       await this.router.navigate(['/changes']);

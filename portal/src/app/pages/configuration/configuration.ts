@@ -21,7 +21,7 @@ import { NodePage } from './node-page';
       <tt-problem [error]="error" canRetry (retry)="schema.reload()" />
     } @else if (schema.hasValue()) {
       @if (isList()) {
-        <tt-list-page [target]="target()" [path]="place()" [schema]="schema.value()" />
+        <tt-list-page [target]="target()" [path]="place()" [schema]="schema.value()" [isDevice]="isDevice()" />
       } @else {
         <tt-node-page [target]="target()" [path]="place()" [schema]="schema.value()" [isDevice]="isDevice()" [showsPorts]="!!showsPorts()" />
       }

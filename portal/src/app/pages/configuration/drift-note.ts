@@ -4,7 +4,7 @@ import { contains, Path } from '../../model/path';
 import { EditsTable } from '../../ui/edits-table';
 import { DeviceDrift } from './device-drift';
 
-/** The values that a device has in place of the defaults that a page shows. */
+/** The values that a device has in place of its model's defaults. */
 @Component({
   selector: 'tt-drift-note',
   imports: [EditsTable, RouterLink],
@@ -12,7 +12,7 @@ import { DeviceDrift } from './device-drift';
     @if (edits().length) {
       <section class="card stack">
         <h2>The device does not use these defaults</h2>
-        <tt-edits-table [edits]="edits()" [canUndo]="false" before="On the device" after="Shown here" />
+        <tt-edits-table [edits]="edits()" [canUndo]="false" before="On the device" after="The model has" />
         <p><a [routerLink]="['/targets', target(), 'backend']">Correct or adopt the drift</a></p>
       </section>
     }

@@ -33,7 +33,7 @@ import { ProblemNote } from '../../ui/problem-note';
 import { renewal } from '../../ui/renewal';
 import { saveFile } from '../../ui/save-file';
 import { Value } from '../../ui/value';
-import { PastNote, viewOfPage } from '../../ui/view';
+import { defaultsAt, PastNote, viewOfPage } from '../../ui/view';
 import { OwnerMark } from '../../ui/owner';
 import { ColumnChooser } from './column-chooser';
 import { DeviceValue } from './device-value';
@@ -90,6 +90,7 @@ export class ListPage {
   readonly target = input.required<string>();
   readonly path = input.required<Path>();
   readonly schema = input.required<Schema>();
+  readonly isDevice = input(false);
 
   protected readonly name = computed(() => this.path().at(-1)!.name);
   protected readonly heading = computed(() => pluralOf(this.name(), this.schema()));
@@ -135,6 +136,7 @@ export class ListPage {
     sort: this.sort() || undefined,
     filter: understand(this.text(), this.schema(), this.chosen()).filter,
     ...this.view.query(),
+    ...defaultsAt(this.isDevice()),
   }));
 
   protected readonly page = resource({

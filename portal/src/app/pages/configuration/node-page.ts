@@ -30,7 +30,7 @@ import { renewal } from '../../ui/renewal';
 import { remarksAbout } from '../../ui/accounting';
 import { RemarksCard } from '../../ui/remarks-card';
 import { TargetSync } from '../../ui/target-sync';
-import { PastNote, viewOfPage } from '../../ui/view';
+import { defaultsAt, PastNote, viewOfPage } from '../../ui/view';
 import { Grid } from '../../network/grid';
 import { Picture } from '../../network/picture';
 import { Ranking } from '../../network/ranking';
@@ -119,12 +119,13 @@ export class NodePage {
   protected readonly asJson = signal(false);
   protected readonly attempt = new Attempt();
 
+  private readonly query = computed(() => ({ ...this.view.query(), ...defaultsAt(this.isDevice()) }));
   protected readonly node = resource({
-    params: () => ({ target: this.target(), path: this.path(), fields: this.asJson() ? undefined : this.fields(), view: this.view.query() }),
+    params: () => ({ target: this.target(), path: this.path(), fields: this.asJson() ? undefined : this.fields(), view: this.query() }),
     loader: ({ params: { target, path, fields, view }, abortSignal }) => this.read(target, path, fields, view, abortSignal),
   });
   protected readonly isTooLong = computed(() => !!this.node.error() && Problem.from(this.node.error()).type === 'too-long');
-  protected readonly file = computed(() => this.api.address(this.target(), this.path(), this.view.query()));
+  protected readonly file = computed(() => this.api.address(this.target(), this.path(), this.query()));
   protected readonly shown = latest(this.node, this.path);
   protected readonly json = computed(() => JSON.stringify(this.shown(), null, 2));
   protected readonly title = computed(() => {

@@ -21,7 +21,7 @@ const PORTS_MAX = 128;
 /** Reported state has no event. */
 const PACE = 5000;
 
-/** The ports of a device, with their reported state and main settings. */
+/** The ports of a device, with their reported state and main settings. Where Trimtab has no setting, that of the archive is shown. */
 @Component({
   selector: 'tt-ports-card',
   imports: [DeviceValue, EntryGrid, PlaceLink, ProblemNote],
@@ -46,7 +46,7 @@ export class PortsCard {
       const { count, entries } = await this.api.list<Record<string, unknown>>(
         target,
         path,
-        { limit: PORTS_MAX, fields, ...view },
+        { limit: PORTS_MAX, fields, device: true, ...view },
         abortSignal,
       );
       const rows = entries.map(entry => ({ target, path: entryOf(path, keysOf(schema), entry), entry }));

@@ -2,14 +2,17 @@ import { Component, computed, inject, input, linkedSignal, resource, signal } fr
 import { Router, RouterLink } from '@angular/router';
 import { Archive, DeviceVersion, GoBack } from '../../api/archive';
 import { editsOf } from '../../api/transactions';
-import { writeAccess } from '../../ui/access';
+import { accessFor, writeAccess } from '../../ui/access';
 import { Ago } from '../../ui/ago';
+import { Attempt } from '../../ui/attempt';
 import { TargetHeader } from '../../status/target-header';
 import { DeviceText } from '../../ui/device-text';
 import { EditsTable } from '../../ui/edits-table';
 import { latest } from '../../ui/latest';
+import { Pill } from '../../ui/pill';
 import { ProblemNote } from '../../ui/problem-note';
 import { parseTime, TIME_EXAMPLES } from '../../ui/user-time';
+import { OwnTextCard } from './own-text-card';
 import { RestoreCard } from './restore-card';
 
 const VERSIONS = 10;
@@ -18,7 +21,7 @@ const VERSIONS_MAX = 1000;
 /** All that a device has or had, its versions, its difference to another device, and the way back. */
 @Component({
   selector: 'tt-device',
-  imports: [Ago, TargetHeader, DeviceText, EditsTable, ProblemNote, RestoreCard, RouterLink],
+  imports: [Ago, TargetHeader, DeviceText, EditsTable, OwnTextCard, Pill, ProblemNote, RestoreCard, RouterLink],
   templateUrl: './device.html',
   styleUrl: './device.scss',
 })
@@ -33,6 +36,8 @@ export class DevicePage {
 
   protected readonly examples = TIME_EXAMPLES;
   protected readonly write = writeAccess(this.target, signal([]));
+  protected readonly readsText = accessFor('read-text', this.target, signal([]));
+  protected readonly attempt = new Attempt();
   protected readonly isWrongTime = signal(false);
   protected readonly limit = signal(VERSIONS);
   protected readonly back = linkedSignal<string, GoBack | undefined>({
@@ -51,6 +56,8 @@ export class DevicePage {
     loader: ({ params: { target, limit }, abortSignal }) => this.api.versions(target, limit, abortSignal),
   });
   protected readonly listed = latest(this.versions, this.target);
+  /** The newest version, if it is doubted. */
+  protected readonly loss = computed(() => this.listed()?.versions.find((one, index) => !index && one.doubted));
   protected readonly hasMore = computed(() => !!this.listed()?.next && this.limit() < VERSIONS_MAX);
   protected readonly version = computed(() =>
     this.at() ? this.listed()?.versions.find(one => one.time === this.shown()?.time) : undefined,
@@ -74,6 +81,11 @@ export class DevicePage {
       one['own-edits'].length ? 'Change by Trimtab' : '',
     ];
     return parts.filter(Boolean).join('; ') || (one.previous ? 'Skipped or hidden values' : 'First read');
+  }
+
+  protected async accept(): Promise<void> {
+    await this.attempt.run(() => this.api.accept(this.target()));
+    this.versions.reload();
   }
 
   protected show(text: string): void {

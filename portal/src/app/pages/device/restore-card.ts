@@ -16,7 +16,7 @@ import { WarningsNote } from '../../ui/warnings-note';
   selector: 'tt-restore-card',
   imports: [AcceptEffects, EditsTable, EffectsNote, OverwritesNote, ProblemNote, WarningsNote],
   template: `
-    <h2>{{ back().from ? back().target + ' gets the configuration of ' + back().from : 'Restoring this version makes these changes' }}</h2>
+    <h2>{{ back().from ? back().target + ' gets the configuration of ' + back().from : 'What the restore changes' }}</h2>
     @if (preview.error(); as error) {
       <tt-problem [error]="error" canRetry (retry)="preview.reload()" />
     } @else if (preview.hasValue()) {
@@ -26,7 +26,9 @@ import { WarningsNote } from '../../ui/warnings-note';
       @if (overwrites().length) {
         <tt-overwrites [overwrites]="overwrites()" />
       }
-      <tt-edits-table [edits]="edits()" [canUndo]="false" before="On the device" after="Afterwards" />
+      @if (edits().length) {
+        <tt-edits-table [edits]="edits()" [canUndo]="false" [before]="back().from ? 'Now' : 'On the device'" after="Afterwards" />
+      }
       <tt-warnings [of]="preview.value()" />
       @if (canVerify) {
         <label class="row"

@@ -8,9 +8,17 @@ import { Messages } from './messages';
 
 const SHOWN_MAX = 100;
 
+/** Those that need attention come first. */
+const STATES = {
+  failed: { rank: 0, tone: 'bad', text: 'Not imported' },
+  empty: { rank: 1, tone: 'neutral', text: 'Added' },
+  imported: { rank: 2, tone: 'good', text: 'Imported' },
+} as const;
+const EMPTY = "It has no configuration yet, as a spare has none. If it should have some, check the login's rights.";
+
 interface Result {
   name: string;
-  isImported: boolean;
+  state: keyof typeof STATES;
   messages: string[];
 }
 
@@ -21,13 +29,20 @@ interface Result {
   template: `
     <div class="row">
       <p class="grow" role="status">
-        {{ results().length - failed().length }} of {{ names().length }} imported.
+        @if (names().length - empty().length; as count) {
+          {{ named('imported').length }} of {{ count }} imported.
+        }
+        @if (empty().length) {
+          {{ empty().length }} added with nothing to import.
+        }
         @if (isBusy()) {
           Keep this tab open.
         }
       </p>
-      @if (!isBusy() && failed().length) {
-        <button type="button" class="button" (click)="import(failed())">Try again</button>
+      @if (!isBusy() && failed().length + empty().length) {
+        <button type="button" class="button" (click)="import(failed().concat(empty()))">
+          {{ failed().length ? 'Try again' : 'Read again' }}
+        </button>
         @if (failed().length === names().length) {
           <button type="button" class="button" (click)="takenBack.emit(failed())">Remove, and change the settings</button>
         }
@@ -37,7 +52,7 @@ interface Result {
       <div>
         <div class="row">
           <a [routerLink]="['/targets', result.name]">Open {{ result.name }}</a>
-          <tt-pill [tone]="result.isImported ? 'good' : 'bad'">{{ result.isImported ? 'Imported' : 'Not imported' }}</tt-pill>
+          <tt-pill [tone]="states[result.state].tone">{{ states[result.state].text }}</tt-pill>
         </div>
         <tt-messages class="soft small" [of]="result.messages" />
       </div>
@@ -57,11 +72,13 @@ export class ImportResults implements OnInit {
   private readonly devices = inject(Devices);
   protected readonly results = signal<Result[]>([]);
   protected readonly isBusy = computed(() => this.results().length < this.names().length);
-  protected readonly failed = computed(() => this.results().flatMap(one => (one.isImported ? [] : one.name)));
-  /** Those that need attention come first. */
+  protected readonly states = STATES;
+  protected readonly named = (state: Result['state']) => this.results().flatMap(one => (one.state === state ? one.name : []));
+  protected readonly failed = computed(() => this.named('failed'));
+  protected readonly empty = computed(() => this.named('empty'));
   protected readonly shown = computed(() =>
     this.results()
-      .toSorted((one, other) => +one.isImported - +other.isImported || other.messages.length - one.messages.length)
+      .toSorted((one, other) => STATES[one.state].rank - STATES[other.state].rank || other.messages.length - one.messages.length)
       .slice(0, SHOWN_MAX),
   );
 
@@ -70,11 +87,11 @@ export class ImportResults implements OnInit {
   }
 
   protected async import(names: string[]): Promise<void> {
-    this.results.update(results => results.filter(one => one.isImported));
+    this.results.update(results => results.filter(one => one.state === 'imported'));
     await inParallel(names, async name => {
       const result = await this.devices.import(name, this.built()?.router === name ? this.built()?.entry : '').then(
-        messages => ({ name, isImported: true, messages }),
-        (error: unknown) => ({ name, isImported: false, messages: [Problem.from(error).message] }),
+        (messages): Result => (messages === 'empty' ? { name, state: 'empty', messages: [EMPTY] } : { name, state: 'imported', messages }),
+        (error: unknown): Result => ({ name, state: 'failed', messages: [Problem.from(error).message] }),
       );
       this.results.update(results => [...results, result]);
     });

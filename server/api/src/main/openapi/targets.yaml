@@ -536,6 +536,7 @@ paths:
         - {$ref: '#/components/parameters/sort'}
         - {name: ordered, in: query, description: 'Also sorts the inner lists by their keys, unless the user orders them.', schema: {type: boolean, default: false}}
         - {name: unmanaged, in: query, description: 'Adds a `Trimtab-Warning` if the newest version of the device has values there that the configuration lacks, and for the entries there that an adapter has refused.', schema: {type: boolean, default: false}}
+        - {name: device, in: query, description: 'For a device, adds the values of its newest archived version that the configuration lacks. Without a version, no defaults are shown. The answer has no tag.', schema: {type: boolean, default: false}}
         - {$ref: '#/components/parameters/filter'}
         - {$ref: '#/components/parameters/revision'}
         - {$ref: '#/components/parameters/change-set'}

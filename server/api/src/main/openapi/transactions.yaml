@@ -21,6 +21,7 @@ paths:
         - {name: from-time, in: query, description: 'The time to begin with; the present when left out. If the archive of one device begins later, its oldest version is taken.', schema: {type: string, format: date-time}}
         - {name: to-time, in: query, description: The time to end with; the present when left out., schema: {type: string, format: date-time}}
         - {name: other, in: query, description: The target to end with; the same one when left out., schema: {type: string}}
+        - {name: device, in: query, description: 'For a device with an archive, `from` and `to` stand for the times at which the device got those revisions.', schema: {type: boolean}}
         - {name: read, in: query, description: Reads the devices first whose present is compared., schema: {type: boolean}}
         - {name: configured, in: query, description: 'Compares the stored configurations, also of devices.', schema: {type: boolean}}
       responses:
@@ -363,15 +364,17 @@ components:
         go-back:
           x-record: GoBack
           type: object
-          required: [target]
           additionalProperties: false
           description: >-
-            Gives a device an archived version. The server finds the operations, and first imports the places that differ. It needs `at`,
-            `from` or both. The warnings name what becomes managed, and what cannot be restored.
+            Gives devices archived versions. The server finds the operations, and first imports the places that differ. It needs `target` with
+            `at`, `revision` or `from`, or `selector` with `at`. The warnings name what becomes managed, and what cannot be restored. A device
+            without a difference is left as it is.
           properties:
             target: {type: string}
+            selector: {type: string, description: Selects the devices by their labels. Targets without an archive are skipped.}
+            revision: {type: integer, format: int64, minimum: 0, description: 'It stands for the time at which the device got it. A target without an archive gets the stored configuration of that revision.'}
             at: {type: string, format: date-time, description: 'The device gets what it had at this time. With `from`, the default is the last configuration.'}
-            from: {type: string, description: The target whose device this one replaces.}
+            from: {type: string, description: 'The target whose device this one replaces. Without `path`, its labels and services move to this one.'}
             path: {type: string, description: Only this part is restored.}
         operations:
           type: array

@@ -24,6 +24,7 @@ public final class PlannedChange extends Arguments {
     private final ChangeOptions options = options(new ChangeOptions());
 
     private final ChangeOutput output;
+    private boolean endsIfUnchanged;
 
     public PlannedChange(Terminal terminal) {
         this.terminal = terminal;
@@ -55,6 +56,12 @@ public final class PlannedChange extends Arguments {
 
     private int commit(ApiClient api, ApiRequest request) {
         return output.print(options.send(api, request), options);
+    }
+
+    /** Makes a plan without a difference the end, for a request whose plan has read the devices. */
+    public PlannedChange endingIfUnchanged() {
+        endsIfUnchanged = true;
+        return this;
     }
 
     public ChangeOptions options() {
@@ -92,7 +99,10 @@ public final class PlannedChange extends Arguments {
         JsonNode answer = dryRun.body();
         ApiChangeDto plan = options.withoutHarmThatWavesAvoid(ApiChangeDto.of(answer));
         ChangeOutput.warn(terminal, dryRun);
-        if (!plan.changed() && (options.waits() || !plan.warningsOrEmpty().isEmpty()) && !options.dryRun()) {
+        if (!plan.changed()
+                && !endsIfUnchanged
+                && (options.waits() || !plan.warningsOrEmpty().isEmpty())
+                && !options.dryRun()) {
             return change.applyAsInt(plan); // the backends may not have it yet, or it supersedes a rollout
         }
         if (options.dryRun() || !plan.changed()) {

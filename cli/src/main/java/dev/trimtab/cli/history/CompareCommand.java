@@ -25,7 +25,7 @@ public final class CompareCommand {
     public static void declare(Declaration compare) {
         compare.describe(
                 "Shows what differs between two revisions of a target, two times, or two targets.",
-                "With a time or --with, all that the devices have is compared. With revisions, only what Trimtab manages is compared.",
+                "For a device with an archive, all that the device has is compared, and a revision stands for the time at which the device got it.",
                 "'trimtab history --target T' shows when a target changed, and why.");
         var target = compare.target();
         var from = compare.optionalArgument(
@@ -35,11 +35,11 @@ public final class CompareCommand {
         var to = compare.optionalArgument(
                 "TO", "a second revision or time. A day stands for its end. The default is the present", "");
         var other = compare.option("--with TARGET", "the target to compare with; FROM is then the time of both");
-        var configured = compare.flag(
-                "--configured",
-                "compares the stored configurations instead of the devices. It applies to a time and to --with");
+        var configured = compare.flag("--configured", "compares the stored configurations instead of the devices");
         compare.prints(
-                _ -> call(target.get(), from.get(), to.get(), other.get())
+                _ -> call(target.get(), from.get(), to.get(), other.get(), configured.get())
+                        .query("read", true)
+                        .longerBy(READ_TIME)
                         .query("configured", configured.get() ? true : null),
                 difference -> new Lines()
                         .addAll(List.of(heading(difference)))
@@ -52,7 +52,8 @@ public final class CompareCommand {
                                 : ExitCode.NO_VERDICT);
     }
 
-    private static Call<?, DifferenceDto> call(String target, String from, String to, String other) {
+    private static Call<?, DifferenceDto> call(
+            String target, String from, String to, String other, boolean isConfigured) {
         var call = Call.of(TransactionsApi.GET_DIFFERENCE, target).aboutThePast();
         if (from.isEmpty() && other.isEmpty()) {
             throw new WrongInputException("give a revision or a time to compare with, or another target with --with");
@@ -62,15 +63,13 @@ public final class CompareCommand {
                 throw new WrongInputException(
                         "a revision can only be compared with another revision of the same target");
             }
-            return call.query("from", from).filter("to", to);
+            return call.query("from", from).filter("to", to).query("device", isConfigured ? null : true);
         }
         Instant start = from.isEmpty() ? null : time(from).start();
         Instant end = to.isEmpty() ? null : time(to).end();
         return call.filter("other", other)
                 .query("from-time", start)
-                .query("to-time", end == null && !other.isEmpty() ? start : end)
-                .query("read", true)
-                .longerBy(READ_TIME);
+                .query("to-time", end == null && !other.isEmpty() ? start : end);
     }
 
     private static boolean isRevision(String text) {

@@ -285,6 +285,7 @@ final class Services implements AutoCloseable {
                 .ifPresent(schedule -> supervise(
                         new ScheduledBackups(schedule, platform.base().backups(), standby.store(), targets, clock)));
         parts.keep(features.start());
+        supervise(platform.changes().restoreImports());
     }
 
     private SortedMap<String, Optional<NodeKeys>> askForKeys(Host node) {

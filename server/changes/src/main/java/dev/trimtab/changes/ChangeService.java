@@ -6,6 +6,7 @@ import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.runtime.controller.Controller;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
@@ -25,6 +26,7 @@ public final class ChangeService {
     private final BackendImports takeovers;
     private final ImportFirst importFirst;
     private final Resolver resolver;
+    private final RestoreImports lent;
     private final Commits commits;
     private final Deliveries deliveries;
     private final OtherVersionWrites otherVersions;
@@ -40,12 +42,13 @@ public final class ChangeService {
             Supplier<Optional<DeferredChanges>> deferred) {
         kernel = devices.kernel();
         var backends = new BackendService(devices.backends(), kernel.reads(), kernel.transactions());
-        var wayBack = new WayBack(kernel, devices.past(), devices);
+        var wayBack = new WayBack(kernel, devices.past());
         var versions = new OtherVersions(kernel.models(), kernel.transactions());
         takeovers = backends.imports();
         importFirst = new ImportFirst(backends.priorImports(), kernel.transactions(), kernel.reads());
-        resolver = new Resolver(kernel, sets, wayBack, importFirst);
-        commits = new Commits(kernel.transactions(), changeRequests, importFirst, resolver);
+        resolver = new Resolver(kernel, sets, devices, importFirst);
+        lent = new RestoreImports(kernel, id -> isOpen(id, changeRequests, deferred));
+        commits = new Commits(kernel.transactions(), changeRequests, importFirst, lent, resolver);
         deliveries = new Deliveries(backends.results());
         otherVersions = new OtherVersionWrites(kernel.reads(), versions, resolver, commits);
         drafts = new Drafts(sets, changeRequests, wayBack, importFirst, deliveries);
@@ -67,7 +70,23 @@ public final class ChangeService {
 
     /** The same for a client that has to stay a target's master until the commit. The fence runs all but the wait. */
     public Answer make(Change change, Function<Supplier<Answer>, Answer> fence) {
-        return deliveries.await(change, fence.apply(() -> carryOut(change)));
+        try {
+            return deliveries.await(change, fence.apply(() -> carryOut(change)));
+        } finally {
+            if (change.what() instanceof What.Back || change.what() instanceof What.Undo) {
+                lent.settle(); // so that the answer comes after it
+            }
+        }
+    }
+
+    /** The background work that undoes the imports of restores which are not in effect. */
+    public Controller restoreImports() {
+        return lent.controller();
+    }
+
+    private static boolean isOpen(String id, ChangeRequests requests, Supplier<Optional<DeferredChanges>> deferred) {
+        return requests.status(id).filter(status -> status.isOpen()).isPresent()
+                || deferred.get().filter(feature -> feature.isOpen(id)).isPresent();
     }
 
     /** Takes only the last step, for a caller that has had to stop after the commit. */
@@ -103,7 +122,12 @@ public final class ChangeService {
                 return new Answer(change, earlier.get());
             }
         }
-        return commits.of(change, resolver.resolve(change, edits));
+        Resolved resolved = resolver.resolve(change, edits);
+        return lending(change, resolved, () -> commits.of(change, resolved));
+    }
+
+    private Answer lending(Change change, Resolved resolved, Supplier<Answer> work) {
+        return resolved.back() == null || change.isDryRun() ? work.get() : lent.during(resolved.imports(), work);
     }
 
     /** Tries the command, plans the change, commits its imports, and hands it over. */
@@ -114,9 +138,13 @@ public final class ChangeService {
             return handedOver(change, List.of(), Deferral.NONE.startedAs(earlier.get()));
         }
         Resolved resolved = resolver.resolve(change, edits);
+        return lending(change, resolved, () -> defer(change, resolved, how, feature));
+    }
+
+    private Answer defer(Change change, Resolved resolved, How.Deferred how, DeferredChanges feature) {
         Answer tried = commits.of(change, resolved.asDryRun());
         if (changesNothing(tried.result())) {
-            if (how.start() != null) { // its author would expect it to be made at that time
+            if (how.start() != null && resolved.back() == null) { // its author would expect it to be made at that time
                 throw new Failure.FailedPrecondition(
                                 "the change makes no difference to the present configuration, so it cannot be scheduled")
                         .asException();

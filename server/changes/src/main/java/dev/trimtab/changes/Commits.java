@@ -18,7 +18,12 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Hands commands to the core, and asks for a second person where that is wanted. Thread-safe. */
-record Commits(TransactionService transactions, ChangeRequests requests, ImportFirst importFirst, Resolver resolver) {
+record Commits(
+        TransactionService transactions,
+        ChangeRequests requests,
+        ImportFirst importFirst,
+        RestoreImports lent,
+        Resolver resolver) {
     /** Commits some edits after their imports. A dry run assumes the imports. */
     Answer of(Change change, Resolved resolved) {
         try {
@@ -47,7 +52,10 @@ record Commits(TransactionService transactions, ChangeRequests requests, ImportF
         return resolved.imports().isEmpty()
                 ? new ImportFirst.Committed(command, List.of())
                 : importFirst.commit(
-                        command, resolved.imports(), change.options().abandoned());
+                        command,
+                        resolved.imports(),
+                        resolved.back() == null ? List.of() : lent.records(resolved.imports()),
+                        change.options().abandoned());
     }
 
     private static Answer answer(Change change, Resolved resolved, CommitResult result, Answer.Trial trial) {

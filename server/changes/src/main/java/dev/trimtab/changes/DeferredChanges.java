@@ -22,6 +22,9 @@ public interface DeferredChanges {
     /** A change that is hidden from the reader is not found. */
     Verdict verdict(Principal reader, String id);
 
+    /** Whether a change may still commit something. It checks no right. */
+    boolean isOpen(String id);
+
     /** Ends a change that waits or runs, and undoes what it has done. Any other change stays as it is. */
     void abort(Principal principal, String id, String reason);
 

@@ -1,5 +1,6 @@
 package dev.trimtab.changes;
 
+import com.google.common.collect.Maps;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.southbound.service.BackendResults;
@@ -19,7 +20,7 @@ record Deliveries(BackendResults backends) {
             return answer;
         }
         long begun = System.nanoTime();
-        CommitResult result = answer.result();
+        CommitResult result = withoutReplaced(change, answer.result());
         boolean undoes = change.options().how().undoesIfRefused();
         BackendResults.Awaited awaited = result.index() > 0
                 ? backends.await(result, patience, change.principal(), undoes)
@@ -27,11 +28,21 @@ record Deliveries(BackendResults backends) {
         List<TargetResult> unchanged = awaited.refusal().isPresent()
                 ? List.of()
                 : backends.awaitUnchanged(change.principal(), result, patience.minusNanos(System.nanoTime() - begun));
-        Answer delivered = answer.with(new Answer.Delivery(awaited.results(), awaited.isComplete(), unchanged));
+        Answer delivered = answer.with(result)
+                .with(new Answer.Delivery(awaited.results(), awaited.isComplete(), unchanged));
         return undoes && !awaited.isComplete()
                 ? delivered.withWarnings(
                         List.of("undo-if-refused has ended with the wait. If a backend refuses transaction "
                                 + result.index() + " later, the transaction stays, and you have to undo it yourself"))
                 : delivered;
+    }
+
+    /** A device that is replaced loses its services, and is not waited for, since it may be dead. */
+    private static CommitResult withoutReplaced(Change change, CommitResult result) {
+        return change.what() instanceof What.Back back
+                        && back.goal() instanceof What.Goal.Version version
+                        && !version.source().equals(version.target())
+                ? result.withTargets(Maps.filterKeys(result.targets(), one -> !one.equals(version.source())))
+                : result;
     }
 }

@@ -53,7 +53,7 @@ public final class Drafts {
                 throw new RefusedEditsException(new Failure.FailedPrecondition(offer.sentence()), List.of(), offer);
             });
             Command nothing = new Change(principal, List.of(), options).command(List.of(), Map.of());
-            var _ = importFirst.commit(nothing, plan.imports(), options.abandoned());
+            var _ = importFirst.commit(nothing, plan.imports(), List.of(), options.abandoned());
         }
         try {
             return new Edited(sets.add(principal, id, rest.all()), rest.warnings());
@@ -64,10 +64,10 @@ public final class Drafts {
 
     /** Creates a draft that takes a target, or a place in it, back to an earlier revision. Source: ADR 195. */
     public Edited backTo(Principal principal, TargetId target, Revision revision, Path place) {
-        WayBack.Found way = wayBack.find(principal, target, revision, place);
-        String id = sets.create(principal, "back to revision " + revision).id();
+        Way way = wayBack.find(principal, target, revision, place);
+        String id = sets.create(principal, way.comment()).id();
         try {
-            sets.add(id, way.command());
+            sets.add(id, new Command(principal, way.operations()).withLineages(way.lineages()));
         } catch (RuntimeException e) {
             sets.discard(principal, id);
             throw e;

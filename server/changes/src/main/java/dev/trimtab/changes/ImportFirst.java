@@ -16,6 +16,7 @@ import dev.trimtab.core.command.Objection;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.command.WaiverHint;
+import dev.trimtab.core.log.RecordChange;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.transaction.DryRunChanges;
@@ -202,14 +203,14 @@ public record ImportFirst(PriorImports imports, TransactionService transactions,
      */
     record Committed(Command request, List<String> notices) {}
 
-    /** Commits the imports, unless the change would be refused after them. */
-    Committed commit(Command request, List<Import> all, BooleanSupplier abandoned) {
+    /** Commits the imports with some records, unless the change would be refused after them. */
+    Committed commit(Command request, List<Import> all, List<RecordChange> records, BooleanSupplier abandoned) {
         transactions.requireConsent(
                 request.principal(),
                 request.terms().consent(),
                 tryOut(request, all, false).result().effects());
-        CommitResult result =
-                imports.commit(all, () -> transactions.commit(command(request.principal(), all), abandoned));
+        CommitResult result = imports.commit(
+                all, () -> transactions.commit(command(request.principal(), all).with(records), abandoned));
         Map<TargetId, Revision> expected = new HashMap<>(request.expected());
         result.revisions().forEach(expected::replace);
         return new Committed(

@@ -26,7 +26,7 @@ record Resolved(
         @Nullable Expanded written,
         List<Import> imports,
         List<String> remarks,
-        WayBack.@Nullable ToVersion back) {
+        @Nullable Way back) {
     /** The operations of the request. */
     List<Operation> own() {
         return written == null ? command.operations() : written.all();
@@ -63,7 +63,7 @@ record Resolved(
     static String places(List<Operation> operations) {
         return OperationsDigest.of(operations.stream()
                 .<Operation>map(one -> new Operation.Delete(one.target(), one.path()))
-                .sorted(Comparator.comparing(one -> one.path().toString()))
+                .sorted(Comparator.comparing(one -> one.target() + " " + one.path()))
                 .toList());
     }
 

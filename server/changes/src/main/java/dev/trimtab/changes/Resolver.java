@@ -1,6 +1,8 @@
 package dev.trimtab.changes;
 
 import com.google.common.collect.Streams;
+import dev.trimtab.changes.view.DeviceTimes;
+import dev.trimtab.changes.view.DeviceViews;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.Source;
@@ -13,6 +15,7 @@ import dev.trimtab.core.command.OperationsDigest;
 import dev.trimtab.core.transaction.Expansion;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.reviews.changeset.ChangeSets;
@@ -29,7 +32,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the command of some edits, and the imports that it needs. It reads devices, and stores nothing. Thread-safe. */
-record Resolver(Kernel kernel, ChangeSets sets, WayBack wayBack, ImportFirst importFirst) {
+record Resolver(Kernel kernel, ChangeSets sets, DeviceViews devices, ImportFirst importFirst) {
     Resolved resolve(Change change, What.Edits edits) {
         return switch (edits) {
             case What.Operations(var operations, var expected, var lineages, var imports) -> {
@@ -105,22 +108,45 @@ record Resolver(Kernel kernel, ChangeSets sets, WayBack wayBack, ImportFirst imp
     }
 
     private Resolved back(Change change, What.Back wanted) {
-        TargetId target = wanted.target();
-        WayBack.ToVersion way =
-                wayBack.find(change.principal(), target, wanted.source(), wanted.time(), wanted.place());
-        kernel.transactions().checkCount(way.edits().size());
+        Way way = way(change, wanted.goal(), wanted.place());
+        kernel.transactions().checkCount(way.operations().size());
         List<Written> written = Streams.mapWithIndex(
-                        way.edits().stream(), (edit, index) -> new Written((int) index + 1, Operation.of(target, edit)))
+                        way.operations().stream(), (operation, index) -> new Written((int) index + 1, operation))
                 .toList();
         Expanded edits = Expanded.asWritten(written);
         if (wanted.matched() != null && !Resolved.places(edits.all()).equals(wanted.matched())) {
             throw outdated("the device has changed since the dry run");
         }
-        Map<TargetId, Revision> expected = new HashMap<>(wanted.expected());
-        expected.putIfAbsent(target, way.present().revision());
-        Command command =
-                change.command(edits.all(), expected).on(change.terms().orCommented(way.comment()));
+        Map<TargetId, Revision> expected = new HashMap<>(way.expected());
+        expected.putAll(wanted.expected());
+        Command command = change.command(edits.all(), expected)
+                .on(change.terms().orCommented(way.comment()))
+                .withLineages(way.lineages());
         return new Resolved(command, command.operations(), edits, way.imports(), way.warnings(), way);
+    }
+
+    private Way way(Change change, What.Goal goal, Path place) {
+        Principal principal = change.principal();
+        var restores = new DeviceRestores(kernel, devices);
+        var times = new DeviceTimes(devices);
+        return switch (goal) {
+            case What.Goal.Version(var target, var source, var time) ->
+                restores.of(principal, target, source, time, place);
+            case What.Goal.Selected(var selector, var time) -> restores.of(principal, selector, time, place);
+            case What.Goal.OfRevision(var target, var revision)
+            when times.isArchived(target) ->
+                restores.of(principal, target, target, times.of(principal, target, revision), place);
+            case What.Goal.OfRevision(var target, var revision) -> {
+                Way way = new WayBack(kernel, devices.past()).find(principal, target, revision, place);
+                if (change.options().how() instanceof How.Deferred) {
+                    throw new Failure.FailedPrecondition("target " + target
+                                    + " has no archive, so its way back cannot be verified, scheduled or made in waves;"
+                                    + " use confirm-within")
+                            .asException();
+                }
+                yield way;
+            }
+        };
     }
 
     private static FailureException outdated(String reason) {

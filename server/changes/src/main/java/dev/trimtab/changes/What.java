@@ -3,6 +3,7 @@ package dev.trimtab.changes;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.target.Selector;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
@@ -61,20 +62,33 @@ public sealed interface What {
             implements Edits {}
 
     /**
-     * The way back to an archived version of a device. The server finds the operations, since they may have secrets. Source: ADR 202.
+     * The way back to earlier configurations. The server finds the operations, since they may have secrets. Source: ADR 202.
      *
-     * @param source the target whose version it is. It is another one if the target replaces that
-     * @param time null for the source's last configuration
      * @param matched as in {@link Transaction}
      */
     record Back(
-            TargetId target,
-            TargetId source,
-            @Nullable Instant time,
+            Goal goal,
             Path place,
             Map<TargetId, Revision> expected,
-            @Nullable String matched)
-            implements Edits {}
+            @Nullable String matched) implements Edits {}
+
+    /** Where a way back leads. */
+    sealed interface Goal {
+        /**
+         * An archived version of one device.
+         *
+         * @param source the target whose version it is. It is another one if the target replaces that
+         * @param time null for the source's last configuration
+         */
+        record Version(
+                TargetId target, TargetId source, @Nullable Instant time) implements Goal {}
+
+        /** The time at which a device got a revision. For a target without an archive, it is the stored configuration. */
+        record OfRevision(TargetId target, Revision revision) implements Goal {}
+
+        /** What each selected device had at a time. */
+        record Selected(Selector selector, Instant time) implements Goal {}
+    }
 
     /** Operations, of which those on some targets are written for other {@code versions} of their models. Source: ADR 74. */
     record InVersions(List<Operation> operations, Map<TargetId, Revision> expected, Map<TargetId, ModelId> versions)

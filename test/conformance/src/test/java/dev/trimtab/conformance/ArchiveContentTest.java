@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -237,6 +238,79 @@ class ArchiveContentTest {
     }
 
     @Test
+    void noWayBackTakesADoubtedVersionUntilItIsAccepted() throws IOException {
+        start(Vendor.STANDARD, REPORT);
+        String good = read();
+        device.replace("<configuration><location>cellar</location></configuration>", "");
+        awaitDoubt();
+        String lost = read();
+        device.configure(OTHERS);
+        read();
+
+        assertThat(goBack(lost)).contains("has lost most of the device", "the version of " + good + " is taken");
+        assertThat(device.read("running", "//location | //rule/name")).contains("roof", "ssh", "deny-all");
+
+        device.replace("<configuration><location>cellar</location></configuration>", "");
+        awaitDoubt();
+        run("archive", target.name(), "--accept");
+        String accepted = read();
+        device.configure("<configuration><location>attic</location></configuration>");
+        goBack(accepted);
+        assertThat(device.read("running", "//location | //rule/name")).containsExactly("cellar");
+    }
+
+    @Test
+    void restoreLeavesARestlessValueAndComparisonsNameIt() throws IOException {
+        start(Vendor.STANDARD, REPORT);
+        String then = read();
+        changeAtEachRead("<version>%d</version>", 1, 4);
+        device.configure("<configuration><location>cellar</location></configuration>");
+
+        assertThat(run("compare", "-t", target.name(), then))
+                .contains("cellar", "are not compared: /configuration/version")
+                .doesNotContain("version = ");
+        goBack(then);
+
+        assertThat(device.read("running", "//location | //version")).containsExactlyInAnyOrder("roof", "4");
+    }
+
+    @Test
+    void versionOfAnotherLoginDeletesNothing() throws IOException {
+        start(Vendor.STANDARD, REPORT);
+        String then = read();
+        target.send(
+                "PUT",
+                "/system/v1.0.x/system/system/credentials/credential/" + target.name() + "/files",
+                device.credentials(device.port()).put("username", "root").toString());
+        device.replace(OTHERS.replace("roof", "cellar") + "<clock><zone>CET</zone></clock>", "");
+        await().untilAsserted(() -> {
+            read();
+            assertThat(versions().at("/0/login").asText()).isEqualTo("root");
+        });
+
+        assertThat(goBack(then)).contains("another login has read that version", "/clock/zone");
+
+        assertThat(device.read("running", "//location | //zone")).containsExactlyInAnyOrder("roof", "CET");
+    }
+
+    @Test
+    void wayBackSaysThatAnAnnouncedEditIsNotInItsVersion() throws IOException {
+        start(Vendor.STANDARD, REPORT, Habit.NOTIFICATIONS, Habit.INTERLEAVE);
+        target.apply("PATCH", "/configuration", "{'host-name':'a'}");
+        target.awaitWords(target.entry(), "\"drift-detection\":\"events\"");
+        String before = read();
+        device.configure("<configuration><host-name>b</host-name></configuration>", "alice", "192.0.2.1");
+        target.awaitWords(target.entry(), "drifted");
+        String between = Instant.now().toString();
+        device.configure("<configuration><location>cellar</location></configuration>", "bob", "192.0.2.2");
+
+        assertThat(trimtab.run("go-back", target.name(), "--at", between, "--dry-run")
+                        .text())
+                .contains("the device has announced an edit at");
+        assertThat(goBack(before)).doesNotContain("announced");
+    }
+
+    @Test
     void entriesThatAServiceRemovesAndGivesBackAreTrimtabsEdits() throws IOException {
         start(Vendor.STANDARD, REPORT);
         var text = JsonNodeFactory.instance;
@@ -244,7 +318,8 @@ class ArchiveContentTest {
             {"models": {"model": [{"name": "filters", "version": "1.0.0",
                "source": [{"file-name": "filters.yang", "implemented": true, "text": %s}]}]},
              "targets": {"target": [{"name": "filters", "model": "filters", "version": "1.0.0"}]},
-             "services": {"service": [{"name": "filter", "role": "operator", "shared-target": ["%s"], "template": %s}]}}""".formatted(text.textNode("""
+             "services": {"service": [{"name": "filter", "role": "operator", "shared-target": ["%s"], "template": %s}]}}""".formatted(
+                        text.textNode("""
                 module filters { yang-version 1.1; namespace "urn:filters"; prefix f; import trimtab-service { prefix svc; }
                   list filter { key name; leaf name { type string; } uses svc:instance; } }"""), target.name(), text.textNode("""
                 {model: filters, version: 1.0.0, instances: /filter, targets: {out: {model: router, version: 1.0.0, name: %s}},
@@ -378,7 +453,8 @@ class ArchiveContentTest {
     private void start(Vendor vendor, String settings, Habit... habits) throws IOException {
         device = closing(new SimulatedDevice(vendor, Map.of("router", RouterTarget.yang()), habits));
         device.configure(OTHERS);
-        target = closing(RouterTarget.add(clients, device.credentials(device.port()), device.port(), settings + WEEKLY));
+        target =
+                closing(RouterTarget.add(clients, device.credentials(device.port()), device.port(), settings + WEEKLY));
         target.awaitWords(target.entry(), "in-sync");
     }
 
@@ -430,6 +506,12 @@ class ArchiveContentTest {
         run((found.group(1) + " --yes --allow-effects=resume --wait 60").split(" ", -1));
     }
 
+    private String goBack(String time) {
+        Program.Outcome outcome = trimtab.run("go-back", target.name(), "--at", time, "--yes", "--wait", "60");
+        assertThat(outcome.exit()).as(outcome.text()).isZero();
+        return outcome.text();
+    }
+
     private void awaitNoAlarm() {
         await().untilAsserted(() -> assertThat(alarms()).doesNotContain(target.name() + " has lost most"));
     }
@@ -439,7 +521,10 @@ class ArchiveContentTest {
     }
 
     private Program user(String role) {
-        target.send("POST", "/api/v1/users", "{'name':'%s','password':'%s','groups':['%s']}".formatted(role, PASSWORD, role));
+        target.send(
+                "POST",
+                "/api/v1/users",
+                "{'name':'%s','password':'%s','groups':['%s']}".formatted(role, PASSWORD, role));
         return logIn(role, PASSWORD);
     }
 

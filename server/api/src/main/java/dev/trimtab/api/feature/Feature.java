@@ -123,6 +123,11 @@ public interface Feature extends RestExtension, AutoCloseable {
         return Optional.empty();
     }
 
+    /** The targets at which something is wrong besides their sync status, as far as a principal may know. Shelving an alarm changes nothing here. */
+    default List<TargetId> troubled(Principal principal) {
+        return List.of();
+    }
+
     /** At most one feature knows the faults of targets. */
     default Optional<Faults> faults() {
         return Optional.empty();

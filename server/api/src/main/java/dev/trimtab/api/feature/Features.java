@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -102,6 +103,11 @@ public final class Features implements FeaturePorts, AutoCloseable {
     @Override
     public List<AlarmSource> alarms() {
         return gather(Feature::alarms);
+    }
+
+    @Override
+    public Set<TargetId> troubled(Principal principal) {
+        return Set.copyOf(gather(feature -> feature.troubled(principal)));
     }
 
     @Override

@@ -12,6 +12,7 @@ import dev.trimtab.timeline.StagedChanges;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** What the services and other features ask of all features together. Complete before the first request. */
@@ -27,6 +28,8 @@ public interface FeaturePorts {
     List<AlarmSource> alarms();
 
     Optional<Map<TargetId, Long>> openAlarms(Principal principal);
+
+    Set<TargetId> troubled(Principal principal);
 
     List<Advice> advice();
 

@@ -198,7 +198,9 @@ final class CoreRoutes {
         var device = new DeviceResource(api.configurations().devices());
         routes.answer(TargetsApi.GET_DEVICE, device::get);
         routes.answer(TargetsApi.LIST_DEVICE_VERSIONS, device::versions);
-        var archive = new ArchiveResource(new DeviceTexts(services.kernel()), new DoubtedVersions(services.kernel(), services.base().backends()));
+        var archive = new ArchiveResource(
+                new DeviceTexts(services.kernel()),
+                new DoubtedVersions(services.kernel(), services.base().backends()));
         routes.answer(TargetsApi.GET_DEVICE_TEXT, archive::text);
         routes.answer(TargetsApi.ACCEPT_DEVICE_VERSION, archive::accept);
         var drift = new DriftResource(services.backendService());
@@ -232,9 +234,7 @@ final class CoreRoutes {
                 FleetApi.ASK_TARGETS,
                 new QuestionResource(services.kernel().reads(), services.base().backends())::get);
         ReadService reads = services.kernel().reads();
-        routes.answer(
-                FleetApi.GET_OVERVIEW,
-                new OverviewResource(reads, services.kernel().targets(), services.features())::get);
+        routes.answer(FleetApi.GET_OVERVIEW, new OverviewResource(services.kernel(), services.features())::get);
         var picks = new PickResource(api.configurations(), services.picks());
         var forms = new FormResource(services.changeSets(), services.kernel().transactions(), picks);
         routes.answer(TargetsApi.GET_PICK_LIST, picks::get);

@@ -30,6 +30,15 @@ public interface Renderer {
     /** The leaves of a target's model that templates allocate. It does not fail. */
     Set<SchemaNode> allocatedLeaves(NormalizedNode system, TargetId target);
 
+    /**
+     * The leaves of a service's instances that name the targets of some of its rules. A rule that selects by labels has none.
+     *
+     * @throws dev.trimtab.engine.failure.FailureException if a rule gets the name in another way
+     */
+    default Set<SchemaNode> targetNames(NormalizedNode system, String service, Set<String> rules) {
+        return Set.of();
+    }
+
     /** The states of all targets that have rendered values, from committed configurations. */
     Map<TargetId, RenderState> renderAll(Function<TargetId, Optional<Configuration>> committed);
 

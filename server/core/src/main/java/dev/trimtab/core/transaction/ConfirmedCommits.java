@@ -515,7 +515,7 @@ public final class ConfirmedCommits {
                 .anyMatch(target -> CommitRecord.of(target, store).isPresent());
     }
 
-    static boolean isTransient(Failure failure) {
+    public static boolean isTransient(Failure failure) {
         return failure instanceof Failure.Unavailable
                 || failure instanceof Failure.OutcomeUnknown
                 || failure instanceof Failure.Throttled

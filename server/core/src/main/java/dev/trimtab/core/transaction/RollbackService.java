@@ -171,6 +171,15 @@ public final class RollbackService {
                 : command;
     }
 
+    /** Undoes the part of a transaction that concerns one target. It is for the server's own undos, and fails where that part has changed since. */
+    public void rollBackAt(TargetId target, RollbackCommand request) {
+        Erasure.Latest erasure = Erasure.Latest.of(store);
+        Rollback rollback = Rollback.of(History.find(request.index(), store).only(target::equals), rights.targets());
+        rollback.guardAgainstErasure(store, erasure);
+        rollback.requireNoConflict(store, _ -> false);
+        transactions.commit(rollback.command(request), IdempotencyKey.NONE, AuditEvent.Action.ROLLBACK, () -> false);
+    }
+
     /** The targets at which something that a transaction changed has another value by now. It checks no rights. */
     public Set<TargetId> changedSince(long index) {
         return Rollback.of(History.find(index, store), rights.targets()).conflicts().stream()

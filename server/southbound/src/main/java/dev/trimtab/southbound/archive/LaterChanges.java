@@ -38,9 +38,7 @@ public record LaterChanges(DeviceArchive archive, ChangeLog log) {
      */
     public ArchivedDevice until(ArchivedDevice version, Instant time, Revision confirmed, ResultStore results) {
         TargetId target = version.snapshot().target();
-        Optional<DeviceVersion> next = archive.of(target, log.addedBy(target), Long.MAX_VALUE)
-                .takeWhile(one -> one.time().isAfter(time))
-                .reduce((_, older) -> older);
+        Optional<DeviceVersion> next = archive.after(target, log.addedBy(target), time);
         Revision last = next.map(DeviceVersion::revision).orElse(confirmed);
         List<LoggedChange> taken = log.before(
                         target, next.map(one -> one.transaction() + 1).orElse(Long.MAX_VALUE))
@@ -84,11 +82,11 @@ public record LaterChanges(DeviceArchive archive, ChangeLog log) {
         return new ArchivedDevice(time, version.origin(), NextVersion.withoutWriteOnly(device, skipped), skipped);
     }
 
-    /** Returns the newest version that is older than a revision, in the model of another version. */
+    /** Returns the newest undoubted version that is older than a revision, in the model of another version. */
     private Optional<TargetSnapshot> before(Revision revision, ArchivedDevice like) {
         TargetId target = like.snapshot().target();
-        return archive.of(target, log.addedBy(target), Long.MAX_VALUE)
-                .filter(one -> one.revision().compareTo(revision) < 0)
+        return archive.upTo(target, log.addedBy(target), like.time())
+                .filter(one -> !one.isDoubted() && one.revision().compareTo(revision) < 0)
                 .findFirst()
                 .map(one -> ArchivedDevice.of(
                                 one,

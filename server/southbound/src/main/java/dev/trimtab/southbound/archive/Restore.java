@@ -2,6 +2,7 @@ package dev.trimtab.southbound.archive;
 
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.SetMultimap;
+import dev.trimtab.claims.Claims;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.log.BackendId;
@@ -44,34 +45,43 @@ import java.util.stream.Stream;
  * @param imported has no operations if the configuration has all of those places as the device does
  * @param managed the nodes that the configuration has afterwards, and lacks now
  * @param unrestored the nodes that stay as they are, by the reason
+ * @param ofServices the nodes that differ and stay too, because services own them
+ * @param isPlaceFound see {@link RestorePlace#isFound}
  */
 public record Restore(
         MissingNodes.Found imported,
         List<Edit> edits,
         List<Path> managed,
         SetMultimap<String, Path> unrestored,
-        List<DestructiveEffect> effects) {
+        List<Path> ofServices,
+        List<DestructiveEffect> effects,
+        boolean isPlaceFound) {
+    /**
+     * What a device is to get.
+     *
+     * @param version in the model of the configuration
+     * @param isOfOtherLogin whether another login has read it, which may have seen less
+     * @param place nothing outside it is restored
+     * @param staysSecret selects the secret values and entries that the user may not restore
+     */
+    public record Wanted(ArchivedDevice version, boolean isOfOtherLogin, Path place, Predicate<Match> staysSecret) {}
+
     /**
      * Plans a restore.
      *
      * @param found all that the device has now
-     * @param then the version, in the model of the configuration
-     * @param place nothing outside it is restored
-     * @param staysSecret selects the secret values and entries that the user may not restore
      */
     public static Restore of(
-            TargetSnapshot present,
-            DeviceConfiguration found,
-            BackendRecords records,
-            ArchivedDevice then,
-            Path place,
-            Predicate<Match> staysSecret) {
-        TargetSnapshot device = found.snapshot(present);
+            TargetSnapshot present, Claims claims, DeviceConfiguration found, BackendRecords records, Wanted wanted) {
+        TargetSnapshot shown = found.snapshot(present);
         SetMultimap<String, Path> unrestored = LinkedHashMultimap.create();
-        TargetSnapshot goal = goal(device, found, then, staysSecret, unrestored);
-        unrestored.values().removeIf(node -> !Nodes.overlap(node, place));
-        List<Edit> edits = TreeParts.edits(device, goal).stream()
-                .filter(edit -> Nodes.overlap(edit.path(), place))
+        TargetSnapshot goal = goal(shown, found, wanted, unrestored);
+        var place = RestorePlace.of(wanted.place(), shown, wanted.version().snapshot());
+        unrestored.values().removeIf(node -> !place.overlaps(node));
+        var services = new ServiceValues(present, claims);
+        TargetSnapshot device = services.in(shown);
+        List<Edit> edits = TreeParts.edits(device, services.in(goal, shown)).stream()
+                .filter(edit -> place.overlaps(edit.path()))
                 .toList();
         List<Edit> adopted = adopted(present, device, edits);
         TargetSnapshot start = Nodes.written(present, adopted);
@@ -102,8 +112,10 @@ public record Restore(
                 edits,
                 ChangedPaths.outermost(managed),
                 unrestored,
+                services.differing(shown, goal).stream().filter(place::overlaps).toList(),
                 Stream.concat(accounts(device, after).stream(), unreadable(device, found, edits))
-                        .toList());
+                        .toList(),
+                place.isFound());
     }
 
     /** Whether an edit, which may be one of another model, can be made and taken back in a model. */
@@ -132,22 +144,20 @@ public record Restore(
      * have existed.
      */
     private static TargetSnapshot goal(
-            TargetSnapshot device,
-            DeviceConfiguration found,
-            ArchivedDevice then,
-            Predicate<Match> staysSecret,
-            SetMultimap<String, Path> unrestored) {
+            TargetSnapshot device, DeviceConfiguration found, Wanted wanted, SetMultimap<String, Path> unrestored) {
+        ArchivedDevice then = wanted.version();
         SchemaNode root = device.model().root();
         TargetSnapshot version = Nodes.with(device, then.snapshot().intended());
-        then.skipped().stream().filter(one -> !one.isHashed()).forEach(one -> unrestored.put(one.reason(), one.path()));
-        Set<Path> unread = then.skipped().stream()
-                .filter(one -> !one.isHashed())
-                .map(one -> one.place(root))
-                .collect(Collectors.toSet());
+        Set<Path> unread = new HashSet<>();
         Map<Path, String> fixed = new HashMap<>();
-        then.skipped().stream()
-                .filter(DeviceVersion.Skipped::isHashed)
-                .forEach(one -> fixed.put(one.path(), one.reason()));
+        for (DeviceVersion.Skipped one : then.skipped()) {
+            if (one.isHashed() || one.rule().equals(DeviceVersion.Skipped.RESTLESS)) {
+                fixed.put(one.path(), one.reason());
+            } else {
+                unrestored.put(one.reason(), one.path());
+                unread.add(one.place(root));
+            }
+        }
         skipped(found).forEach(node -> fixed.put(node, "what the device has there now cannot be read"));
         List<Edit> kept = new ArrayList<>();
         TreeParts.differing(device, version, Instance.root(device.model()), at -> {
@@ -155,9 +165,11 @@ public record Restore(
             String reason = fixed.get(at.path());
             if (!wasThere && (then.origin() == null || !Nodes.isKnown(then.origin(), at.path()))) {
                 reason = "the model of that time did not describe it";
+            } else if (!wasThere && wanted.isOfOtherLogin()) {
+                reason = "another login has read that version, and may not have seen it";
             } else if (Stream.of(version, device)
                     .flatMap(side -> side.read(at.id()).stream())
-                    .anyMatch(node -> staysSecret.test(new Match(at, node)))) {
+                    .anyMatch(node -> wanted.staysSecret().test(new Match(at, node)))) {
                 reason = "you may not restore this secret";
             }
             if (reason != null) {
@@ -170,7 +182,7 @@ public record Restore(
             // An entry that the version lacks goes as a whole, unless something in it was skipped.
             return !stays && (wasThere || unread.stream().anyMatch(at.path()::contains));
         });
-        return withoutOpenAccounts(Nodes.written(version, kept), device, unrestored);
+        return withoutOpenAccounts(TreeParts.written(version, kept, device), device, unrestored);
     }
 
     /** Leaves out the accounts that the device lacks and that would come without their password, since anybody might log in to those. */

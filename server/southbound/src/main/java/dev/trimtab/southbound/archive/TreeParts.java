@@ -17,6 +17,7 @@ import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.diff.UserOrder;
+import dev.trimtab.southbound.plan.undo.Restoration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -76,11 +77,25 @@ final class TreeParts {
     static Set<Path> values(TargetSnapshot tree) {
         Set<Path> paths = new HashSet<>();
         walk(tree, (path, leaf, value) -> {
-            if (leaf.defaults().isEmpty() || Nodes.at(tree, path).stream().noneMatch(one -> Nodes.isDefault(leaf, one.node()))) {
+            if (leaf.defaults().isEmpty()
+                    || Nodes.at(tree, path).stream().noneMatch(one -> Nodes.isDefault(leaf, one.node()))) {
                 paths.add(path);
             }
         });
         return paths;
+    }
+
+    /** Returns a tree after some edits. An entry that they add to an ordered list gets the position that it has in {@code placed}. */
+    static TargetSnapshot written(TargetSnapshot tree, List<Edit> edits, TargetSnapshot placed) {
+        return Restoration.with(
+                Nodes.written(tree, edits),
+                edits.stream()
+                        .filter(edit -> edit instanceof Edit.Put
+                                && UserOrder.isEntry(PathResolver.logged(tree.model(), edit.path())))
+                        .map(edit -> Nodes.list(edit.path()))
+                        .distinct()
+                        .map(list -> Restoration.positions(list, placed, tree))
+                        .toList());
     }
 
     /** Returns the edit that sets a node to its value in a tree. */

@@ -16,8 +16,10 @@ import dev.trimtab.api.rest.node.ResourcePath;
 import dev.trimtab.api.rest.node.VisibleRemarks;
 import dev.trimtab.apigen.Resource;
 import dev.trimtab.apigen.Verb;
+import dev.trimtab.changes.view.DeviceOverlay;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.json.JsonWriter;
@@ -32,6 +34,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -44,13 +47,25 @@ public record ModelReads(
         Ownership ownership,
         Dialect dialect) {
     private static final Set<String> PARAMETERS =
-            Set.of("depth", "content", "defaults", "fields", "ordered", "unmanaged");
+            Set.of("depth", "content", "defaults", "fields", "ordered", "unmanaged", "device");
 
     public void get(Context ctx, Principal principal) {
         Query query = urls.query(ctx, Configurations.OF_ONE, PARAMETERS, ListPages.PARAMETERS);
         Media media = Media.accepted(ctx);
-        JsonWriter.Options options = NodeRead.options(query, media);
-        ModelRequest asked = request(ctx, query, principal);
+        ModelRequest stored = request(ctx, query, principal, UnaryOperator.identity());
+        TargetSnapshot configuration = stored.visible().view().snapshot();
+        boolean isOfDevice =
+                query.truth("device", false) && configurations.devices().isDevice(configuration.target());
+        Optional<TargetSnapshot> whole = isOfDevice && query.text("revision") == null && !stored.isOtherVersion()
+                ? new DeviceOverlay(configurations.devices().kernel()).of(configuration)
+                : Optional.empty();
+        ModelRequest asked = whole.map(device -> request(
+                        ctx,
+                        query,
+                        principal,
+                        seen -> new VisibleTarget(seen.view().with(device), seen.visibility())))
+                .orElse(stored);
+        JsonWriter.Options options = NodeRead.options(query, media, !isOfDevice || whole.isPresent());
         NodeRead read = NodeRead.of(configurations.reads(), asked, options, shown(query, asked, options));
         ModelRequest request = read.request();
         read.fetched().warnings().forEach(warning -> ctx.res().addHeader("Trimtab-Warning", warning));
@@ -67,7 +82,7 @@ public record ModelReads(
             nameOwners(ctx, request.visible(), request.instance().path());
         }
         boolean isKnown = false;
-        if (!Configurations.isDraft(query)) {
+        if (!Configurations.isDraft(query) && !isOfDevice) {
             if (TagList.of(ctx, TagList.IF_MATCH)
                     .filter(tags -> !tags.matches(tag))
                     .isPresent()) {
@@ -112,9 +127,13 @@ public record ModelReads(
         }
     }
 
-    private ModelRequest request(Context ctx, Query query, Principal principal) {
+    private ModelRequest request(Context ctx, Query query, Principal principal, UnaryOperator<VisibleTarget> shown) {
         return ModelRequest.of(
-                ctx, urls, Verb.GET, configurations.versions(), target -> configurations.one(query, principal, target));
+                ctx,
+                urls,
+                Verb.GET,
+                configurations.versions(),
+                target -> shown.apply(configurations.one(query, principal, target)));
     }
 
     /** With {@code fields}, only those nodes of a configured entry need their state, and the leaves that choose the entries. */

@@ -24,9 +24,10 @@ record NodeRead(ModelRequest request, JsonWriter.Options options, FetchedState f
     private static final int DEPTH_MAX = 65_535;
 
     /** Reads the query parameters {@code content}, {@code defaults}, {@code depth} and {@code ordered}. */
-    static JsonWriter.Options options(Query query, Media media) {
+    static JsonWriter.Options options(Query query, Media media, boolean mayShowDefaults) {
         int depth = (int) query.number("depth", 0, DEPTH_MAX, 0);
-        return new JsonWriter.Options(media.strict(), query.truth("defaults", true), content(query), depth)
+        return new JsonWriter.Options(
+                        media.strict(), query.truth("defaults", true) && mayShowDefaults, content(query), depth)
                 .withAnnotations()
                 .orderedBy(query.truth("ordered", false) ? KeyOrder::new : null);
     }

@@ -43,7 +43,7 @@ public record SelectedReads(ReadService reads, Configurations configurations, Li
 
     /** Targets may be large, so the page is sent while it is made. */
     public void get(Call<?> call) {
-        JsonWriter.Options options = NodeRead.options(call.query(), Media.JSON);
+        JsonWriter.Options options = NodeRead.options(call.query(), Media.JSON, true);
         var _ = call.query().pathOrRoot("path"); // a malformed path is the fault of the request, and not of each target
         long limit = call.query().number("limit", 1, LIMIT_MAX, LIMIT_MAX);
         List<TargetId> targets = remaining(call);

@@ -1,6 +1,7 @@
 package dev.trimtab.api.rest.overview;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.changes.view.DeviceOverlay;
 import dev.trimtab.contract.fleet.FigureDto;
 import dev.trimtab.contract.fleet.HealthCountDto;
 import dev.trimtab.core.read.VisibleTarget;
@@ -23,10 +24,10 @@ final class FigureCounter {
     }
 
     /** Returns the number of the entries of each health, then that of the other entries, and then 1 if the list is incomplete. */
-    int[] count(VisibleTarget target) {
+    int[] count(VisibleTarget target, DeviceOverlay devices) {
         var counts = new int[healths.size() + 2];
         if (!healths.isEmpty()) {
-            ListHealth.Counts found = list.count(target);
+            ListHealth.Counts found = list.count(target, devices);
             IntStream.range(0, healths.size())
                     .forEach(index -> counts[index] = found.known().count(healths.get(index)));
             counts[healths.size()] = found.total() - found.known().size();

@@ -6,11 +6,16 @@ import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import com.google.common.collect.ImmutableMultiset;
 import com.google.common.collect.Multiset;
+import dev.trimtab.changes.view.DeviceOverlay;
 import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.model.Path;
 import dev.trimtab.queries.list.RowQuestion;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -31,13 +36,19 @@ public final class ListHealth {
             Comparator.comparingInt(Counts::reported).thenComparingInt(Counts::total);
 
     /** Caches the counts for readers who see a whole list. A view is immutable, and its counts go with it. */
-    private static final Cache<TargetView, Map<String, Counts>> COUNTED =
+    private static final Cache<TargetView, Map<Question, Counts>> COUNTED =
+            CacheBuilder.newBuilder().weakKeys().build();
+
+    private static final Cache<TargetSnapshot, Map<Question, Map<String, Health>>> SWITCHED_OFF =
             CacheBuilder.newBuilder().weakKeys().build();
 
     private final List<Source> sources;
     private final List<Path> paths;
     /** The lists with their rules. */
     private final String definition;
+
+    /** The stamp is that of the device's archive. */
+    private record Question(String definition, long stamp) {}
 
     /** The tones of {@code /system/hints/hint/health}. */
     public enum Tone {
@@ -62,6 +73,20 @@ public final class ListHealth {
      * @param gap why they may be incomplete; empty if they are complete
      */
     public record Result(List<Entry> entries, String gap) {
+        Result with(Map<String, Health> switchedOff) {
+            return new Result(
+                    entries.stream()
+                            .map(entry -> new Entry(
+                                    entry.row(),
+                                    entry.health()
+                                            .map(own -> own.tone() == Tone.BAD
+                                                    ? switchedOff.getOrDefault(
+                                                            entry.row().path(), own)
+                                                    : own)))
+                            .toList(),
+                    gap);
+        }
+
         Counts counts() {
             return new Counts(
                     entries.stream()
@@ -177,13 +202,42 @@ public final class ListHealth {
                 .orElseGet(() -> new Result(List.of(), "no hint gives these entries a health"));
     }
 
-    /** As {@link #of}, but a target that has not changed is not read again. */
-    public Counts count(VisibleTarget target) {
+    /** As {@link #of}, with the entries that only the device has switched off. A target that has not changed is not read again. */
+    public Counts count(VisibleTarget target, DeviceOverlay devices) {
         if (paths.isEmpty() || !paths.stream().allMatch(target.visibility()::seesAllOf)) {
             return of(target).counts();
         }
+        TargetSnapshot stored = target.view().snapshot();
+        long stamp = devices.stamp(stored.target());
         return COUNTED.asMap()
                 .computeIfAbsent(target.view(), _ -> new ConcurrentHashMap<>())
-                .computeIfAbsent(definition, _ -> of(target).counts());
+                .computeIfAbsent(new Question(definition, stamp), _ -> {
+                    Result found = of(target);
+                    Counts counts = found.counts();
+                    return stamp == 0 || counts.of(Tone.BAD) == 0
+                            ? counts
+                            : found.with(switchedOff(stored, stamp, devices)).counts();
+                });
+    }
+
+    /** Returns the entries that the device's own configuration switches off, by their paths. The archive is read once for each version. */
+    private Map<String, Health> switchedOff(TargetSnapshot stored, long stamp, DeviceOverlay devices) {
+        Map<Question, Map<String, Health>> known =
+                SWITCHED_OFF.asMap().computeIfAbsent(stored, _ -> new ConcurrentHashMap<>());
+        known.keySet().removeIf(old -> old.stamp() != stamp);
+        try {
+            return known.computeIfAbsent(new Question(definition, stamp), _ -> {
+                Map<String, Health> off = new HashMap<>();
+                devices.of(stored).stream()
+                        .flatMap(device ->
+                                of(new VisibleTarget(TargetView.of(device), Visibility.MASKED)).entries().stream())
+                        .forEach(entry -> entry.health()
+                                .filter(health -> health.tone() == Tone.UNUSED)
+                                .ifPresent(health -> off.put(entry.row().path(), health)));
+                return off;
+            });
+        } catch (FailureException _) {
+            return Map.of(); // an archive that cannot be read now must not take the overview with it
+        }
     }
 }

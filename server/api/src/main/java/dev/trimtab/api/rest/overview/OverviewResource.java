@@ -2,12 +2,14 @@ package dev.trimtab.api.rest.overview;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
-import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
 import dev.trimtab.api.platform.FeaturePorts;
 import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.model.Hints;
 import dev.trimtab.api.rest.node.ModelRequest;
+import dev.trimtab.changes.view.DeviceOverlay;
 import dev.trimtab.contract.fleet.OverviewDto;
+import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.feed.TargetChanges;
@@ -18,7 +20,6 @@ import dev.trimtab.model.TargetId;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.HashSet;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -33,6 +34,7 @@ public final class OverviewResource {
 
     private final ReadService reads;
     private final Targets targets;
+    private final DeviceOverlay devices;
     private final FeaturePorts features;
     private final Cache<Reader, Counts> kept = CacheBuilder.newBuilder()
             .maximumSize(READERS_MAX)
@@ -42,9 +44,10 @@ public final class OverviewResource {
     /** Roles, labels and hints are in {@code system}, so each of its revisions has counts of its own. */
     private record Reader(Principal principal, long systemRevision) {}
 
-    public OverviewResource(ReadService reads, Targets targets, FeaturePorts features) {
-        this.reads = reads;
-        this.targets = targets;
+    public OverviewResource(Kernel kernel, FeaturePorts features) {
+        this.reads = kernel.reads();
+        this.targets = kernel.targets();
+        this.devices = new DeviceOverlay(kernel);
         this.features = features;
     }
 
@@ -53,7 +56,7 @@ public final class OverviewResource {
         String only = call.query().text("target");
         if (only != null) {
             VisibleTarget target = reads.read(principal, Action.READ, ModelRequest.target(only));
-            return new Counts(principal).of(Set.of(target.view().snapshot().target()), alarms(principal));
+            return new Counts(principal).of(Set.of(target.view().snapshot().target()), features.troubled(principal));
         }
         if (!reads.authorizer().readsEveryTarget(principal)) {
             return new Counts(principal).updated();
@@ -65,14 +68,10 @@ public final class OverviewResource {
         return kept.asMap().computeIfAbsent(reader, _ -> new Counts(principal)).updated();
     }
 
-    private Map<TargetId, Long> alarms(Principal principal) {
-        return features.openAlarms(principal).orElse(Map.of());
-    }
-
     private final class Counts {
         private final Principal principal;
         private final Summary summary = new Summary();
-        private Map<TargetId, Long> countedAlarms = Map.of();
+        private Set<TargetId> wereTroubled = Set.of();
         private long lastChange;
 
         Counts(Principal principal) {
@@ -81,24 +80,19 @@ public final class OverviewResource {
 
         synchronized OverviewDto updated() {
             long newest = targets.changes().last();
-            Map<TargetId, Long> alarms = alarms(principal);
-            var difference = Maps.difference(countedAlarms, alarms);
+            Set<TargetId> troubled = features.troubled(principal);
             Set<TargetId> due =
                     new HashSet<>(targets.changes().after(lastChange, EnumSet.allOf(TargetChanges.Aspect.class)));
-            due.addAll(difference.entriesOnlyOnLeft().keySet());
-            due.addAll(difference.entriesOnlyOnRight().keySet());
-            due.addAll(difference.entriesDiffering().keySet());
-            OverviewDto answer = of(due, alarms);
+            due.addAll(Sets.symmetricDifference(wereTroubled, troubled));
+            OverviewDto answer = of(due, troubled);
             lastChange = newest;
-            countedAlarms = alarms;
+            wereTroubled = troubled;
             return answer;
         }
 
-        OverviewDto of(Set<TargetId> due, Map<TargetId, Long> alarms) {
+        OverviewDto of(Set<TargetId> due, Set<TargetId> troubled) {
             var reader = new StatusReader(
-                    new Hints(reads),
-                    reads.find(principal, Action.READ, TargetId.SYSTEM),
-                    target -> alarms.getOrDefault(target, 0L));
+                    new Hints(reads), reads.find(principal, Action.READ, TargetId.SYSTEM), devices, troubled::contains);
             due.forEach(target -> summary.put(target, visible(target).map(seen -> Tally.Row.of(seen, reader))));
             return summary.dto(reader);
         }

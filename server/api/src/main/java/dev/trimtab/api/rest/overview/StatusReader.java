@@ -2,6 +2,7 @@ package dev.trimtab.api.rest.overview;
 
 import com.google.common.collect.Streams;
 import dev.trimtab.api.rest.model.Hints;
+import dev.trimtab.changes.view.DeviceOverlay;
 import dev.trimtab.core.authz.RulePattern;
 import dev.trimtab.core.read.LeafValues;
 import dev.trimtab.core.read.VisibleTarget;
@@ -13,8 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.ToLongFunction;
+import java.util.function.Predicate;
 
 /** Reads the health, the sync status and the settings of targets, as one principal sees them. For one request. */
 public final class StatusReader {
@@ -26,24 +26,24 @@ public final class StatusReader {
     /** The values of a target's health, the worst last. */
     public static final List<String> HEALTH = List.of(NONE, "healthy", UNKNOWN, DEGRADED, UNREACHABLE);
 
-    /** Each of these states has an alarm of its own, which says nothing about the health. */
-    private static final Set<String> OUT_OF_SYNC = Set.of(Sync.DRIFTED.word(), Sync.HELD.word(), Sync.REFUSED.word());
-
     /** After so many lookups of single targets, a leaf is read for all targets at once. */
     private static final int LOOKUPS_MAX = 200;
 
     private final Hints hints;
     private final Optional<VisibleTarget> system;
-    private final ToLongFunction<TargetId> alarms;
+    private final DeviceOverlay devices;
+    private final Predicate<TargetId> isTroubled;
     private final Map<String, Map<String, String>> leaves = new HashMap<>();
     private final Map<LoadedModel, ModelFigures> figures = new HashMap<>();
     private int lookups;
 
-    /** @param alarms counts the open alarms of a target */
-    public StatusReader(Hints hints, Optional<VisibleTarget> system, ToLongFunction<TargetId> alarms) {
+    /** @param isTroubled see {@code Feature.troubled} */
+    public StatusReader(
+            Hints hints, Optional<VisibleTarget> system, DeviceOverlay devices, Predicate<TargetId> isTroubled) {
         this.hints = hints;
         this.system = system;
-        this.alarms = alarms;
+        this.devices = devices;
+        this.isTroubled = isTroubled;
     }
 
     /** Returns a leaf of a target's entry in {@code /system/targets}. */
@@ -73,7 +73,7 @@ public final class StatusReader {
         boolean hasFault = Streams.zip(
                         figures(target.model()).counters().stream(), counts(target).stream(), FigureCounter::hasFault)
                 .anyMatch(Boolean::booleanValue);
-        if (hasFault || alarms.applyAsLong(id) > (OUT_OF_SYNC.contains(sync) ? 1 : 0)) {
+        if (hasFault || isTroubled.test(id)) {
             return DEGRADED;
         }
         if (sync.equals(Sync.NONE.word()) || id.equals(TargetId.SYSTEM)) {
@@ -96,7 +96,7 @@ public final class StatusReader {
 
     List<int[]> counts(VisibleTarget target) {
         return figures(target.model()).counters().stream()
-                .map(counter -> counter.count(target))
+                .map(counter -> counter.count(target, devices))
                 .toList();
     }
 }

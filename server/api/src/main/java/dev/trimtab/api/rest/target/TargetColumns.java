@@ -5,6 +5,8 @@ import dev.trimtab.api.platform.FeaturePorts;
 import dev.trimtab.api.rest.model.Hints;
 import dev.trimtab.api.rest.overview.ListHealth;
 import dev.trimtab.api.rest.overview.StatusReader;
+import dev.trimtab.changes.view.DeviceOverlay;
+import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.read.ReadService;
@@ -17,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -33,17 +36,22 @@ final class TargetColumns {
             .toList();
 
     private final Hints hints;
+    private final DeviceOverlay devices;
     private final StatusReader status;
     private final Supplier<Optional<Map<TargetId, Long>>> alarms;
     private final Map<LoadedModel, ListHealth> ports = new HashMap<>();
 
-    TargetColumns(ReadService reads, FeaturePorts features, Principal principal) {
+    TargetColumns(Kernel kernel, FeaturePorts features, Principal principal) {
+        ReadService reads = kernel.reads();
+        Supplier<Set<TargetId>> troubled = Suppliers.memoize(() -> features.troubled(principal));
+        devices = new DeviceOverlay(kernel);
         hints = new Hints(reads);
         alarms = Suppliers.memoize(() -> features.openAlarms(principal));
         status = new StatusReader(
                 hints,
                 reads.find(principal, Action.READ, TargetId.SYSTEM),
-                target -> alarms(target).orElse(0L));
+                devices,
+                target -> troubled.get().contains(target));
     }
 
     static TargetId id(VisibleTarget target) {
@@ -76,7 +84,7 @@ final class TargetColumns {
     /** Counts the ports that are down; the result is empty if the target reports the health of no port. */
     Optional<Integer> portsDown(VisibleTarget target) {
         ListHealth.Counts counts = ports.computeIfAbsent(target.model(), model -> ListHealth.ofPorts(hints.of(model)))
-                .count(target);
+                .count(target, devices);
         boolean areAllOff = counts.total() > 0 && counts.of(ListHealth.Tone.UNUSED) == counts.total();
         return counts.reported() > 0 || areAllOff ? Optional.of(counts.of(ListHealth.Tone.BAD)) : Optional.empty();
     }
@@ -91,7 +99,7 @@ final class TargetColumns {
         Map<LoadedModel, ListHealth> byModel = new HashMap<>();
         return target -> byModel
                 .computeIfAbsent(target.model(), model -> new ListHealth(list, hints.of(model)))
-                .count(target)
+                .count(target, devices)
                 .known()
                 .elementSet()
                 .stream()

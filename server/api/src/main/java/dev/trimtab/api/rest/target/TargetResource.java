@@ -57,7 +57,7 @@ public record TargetResource(Configurations configurations, ReadService reads, F
         boolean details = query.truth("details", false);
         boolean counts = query.truth("counts", false);
         var order = new TargetOrder(query.text("sort"));
-        var columns = new TargetColumns(reads, features, call.principal());
+        var columns = new TargetColumns(configurations.devices().kernel(), features, call.principal());
         Predicate<TargetId> isNamed = named(call, columns);
         Predicate<TargetId> isWanted = isNamed.and(inSync(call));
         NavigableMap<TargetOrder.Place, VisibleTarget> all = new TreeMap<>(order.comparator());
@@ -148,7 +148,7 @@ public record TargetResource(Configurations configurations, ReadService reads, F
                 configurations.find(call.query(), call.principal(), target).orElseThrow(() -> Targets.notFound(target));
         ObjectNode body = detailed(call, seen);
         if (call.query().truth("counts", false)) {
-            addCounts(body, seen, new TargetColumns(reads, features, call.principal()));
+            addCounts(body, seen, new TargetColumns(configurations.devices().kernel(), features, call.principal()));
         }
         return body;
     }

@@ -7,6 +7,7 @@ import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Media;
 import dev.trimtab.api.rest.http.Query;
 import dev.trimtab.api.rest.node.ModelRequest;
+import dev.trimtab.changes.view.DeviceTimes;
 import dev.trimtab.changes.view.DeviceViews;
 import dev.trimtab.contract.Dtos;
 import dev.trimtab.contract.transactions.BlamedTransactionDto;
@@ -14,9 +15,11 @@ import dev.trimtab.contract.transactions.DifferenceDto;
 import dev.trimtab.contract.transactions.ModelRevisionDto;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.log.archive.ArchivedDevice;
+import dev.trimtab.core.log.archive.DeviceVersion;
 import dev.trimtab.core.log.history.Transaction;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
@@ -31,11 +34,13 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What became of a target: below {@code /api/v1/targets/{target}}. */
 public record PastResource(PastService past, ReadService reads, DeviceViews devices) {
+    private static final int RESTLESS_MAX = 20;
 
     /** The difference between two revisions; the second is the present one where it is left out. */
     public DifferenceDto difference(Call<?> call) {
@@ -48,6 +53,16 @@ public record PastResource(PastService past, ReadService reads, DeviceViews devi
                         () -> Json.malformed(
                                 "query parameter 'from' is missing: the revision to compare with. Or give 'from-time' or 'other'"));
         TargetId target = call.target();
+        var times = new DeviceTimes(devices);
+        if (query.truth("device", false) && times.isArchived(target)) {
+            return ofTimes(
+                    call,
+                    target,
+                    () -> times.of(call.principal(), target, from),
+                    query.revision("to")
+                            .map(to -> times.of(call.principal(), target, to))
+                            .orElse(null));
+        }
         Revision to = query.revision("to")
                 .orElseGet(
                         () -> reads.read(call.principal(), Action.READ, target).revision());
@@ -59,20 +74,29 @@ public record PastResource(PastService past, ReadService reads, DeviceViews devi
                 TransactionJson.edits(difference.edits()));
     }
 
-    /** Two devices are compared as they are. If one of the targets is no device, both stored configurations are compared. */
     private DifferenceDto ofTimesOrTargets(Call<?> call) {
         Query query = call.query();
         if (query.text("from") != null || query.text("to") != null) {
             throw Json.malformed(
                     "'from' and 'to' are revisions, and cannot be used with 'from-time', 'to-time' or 'other'");
         }
+        return ofTimes(
+                call,
+                ModelRequest.target(query.text("other", call.target().value())),
+                () -> query.optionalTime("from-time"),
+                query.optionalTime("to-time"));
+    }
+
+    /** Two devices are compared as they are. If one of the targets is no device, both stored configurations are compared. */
+    private DifferenceDto ofTimes(
+            Call<?> call, TargetId other, Supplier<@Nullable Instant> begin, @Nullable Instant end) {
+        Query query = call.query();
         TargetId target = call.target();
-        TargetId other = ModelRequest.target(query.text("other", target.value()));
         Stream.of(target, other).forEach(one -> reads.read(call.principal(), Action.READ, one));
         boolean areDevices = !query.truth("configured", false) && devices.isDevice(target) && devices.isDevice(other);
         // The end comes first, because its read may make the first version.
-        DeviceViews.View to = view(call, other, query.optionalTime("to-time"), areDevices);
-        Instant start = query.optionalTime("from-time");
+        DeviceViews.View to = view(call, other, end, areDevices);
+        Instant start = begin.get();
         Optional<Instant> first = start != null && areDevices && target.equals(other)
                 ? devices.archive().beginAfter(target, start)
                 : Optional.empty();
@@ -85,6 +109,12 @@ public record PastResource(PastService past, ReadService reads, DeviceViews devi
         if (!target.equals(other) && difference.hasMaskedSecrets()) {
             notes.add("Secrets that you may not see are not compared.");
         }
+        if (areDevices && start != null) {
+            new DeviceTimes(devices)
+                    .announcement(target, start)
+                    .ifPresent(text -> notes.add("Before the first time, " + text + "."));
+        }
+        restless(from, to).ifPresent(notes::add);
         return new DifferenceDto(
                         target.value(),
                         side(from),
@@ -93,6 +123,23 @@ public record PastResource(PastService past, ReadService reads, DeviceViews devi
                                 .filter(edit -> !from.hasSkipped(edit.path()) && !to.hasSkipped(edit.path()))
                                 .toList()))
                 .withNotes(Dtos.nullIfEmpty(notes));
+    }
+
+    /** Names the visible values that change by themselves. */
+    private static Optional<String> restless(DeviceViews.View from, DeviceViews.View to) {
+        List<String> paths = Stream.of(from, to)
+                .flatMap(side -> Stream.ofNullable(side.archived())
+                        .flatMap(archived -> archived.skipped().stream())
+                        .filter(one -> one.rule().equals(DeviceVersion.Skipped.RESTLESS)
+                                && side.visible().visibility().visible(one.path()))
+                        .map(one -> SecretKeys.masked(side.visible().model().root(), one.path())
+                                .toString()))
+                .distinct()
+                .toList();
+        return Optional.of("These values change by themselves, and are not compared: "
+                        + String.join(", ", paths.subList(0, Math.min(RESTLESS_MAX, paths.size())))
+                        + (paths.size() > RESTLESS_MAX ? " and " + (paths.size() - RESTLESS_MAX) + " more." : "."))
+                .filter(_ -> !paths.isEmpty());
     }
 
     private DeviceViews.View view(Call<?> call, TargetId target, @Nullable Instant time, boolean isOfDevice) {

@@ -13,6 +13,7 @@ import dev.trimtab.changes.Written;
 import dev.trimtab.contract.common.ApiViolationDto;
 import dev.trimtab.core.command.ListPosition;
 import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.target.Selector;
 import dev.trimtab.engine.validation.Allocation;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
@@ -32,6 +33,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,7 +51,12 @@ public record TransactionRequest(
     private static final Set<String> MEMBERS = Set.of("operations", "revisions", "matched", "comment", "verify");
     private static final Set<String> OPERATION_MEMBERS =
             Set.of("operation", "target", "selector", "path", "value", "insert", "point", "import", "only-existing");
-    private static final Set<String> GO_BACK_MEMBERS = Set.of("target", "at", "from", "path");
+    private static final Set<Set<String>> GOALS = Set.of(
+            Set.of("target", "at"),
+            Set.of("target", "from"),
+            Set.of("target", "at", "from"),
+            Set.of("target", "revision"),
+            Set.of("selector", "at"));
 
     /**
      * Reads a request's body.
@@ -114,23 +121,43 @@ public record TransactionRequest(
 
     private static What.Back back(JsonNode wanted, JsonNode body) {
         if (body.has("operations")
-                || !wanted.has("target")
-                || !(wanted.has("at") || wanted.has("from"))
+                || !GOALS.contains(wanted.propertyStream()
+                        .map(Map.Entry::getKey)
+                        .filter(name -> !name.equals("path"))
+                        .collect(Collectors.toSet()))
                 || !wanted.propertyStream()
-                        .allMatch(one -> GO_BACK_MEMBERS.contains(one.getKey())
-                                && one.getValue().isTextual())) {
-            throw Json.malformed(
-                    "'go-back' stands in place of 'operations'. It has the texts 'target', and 'at' or 'from' or both, and perhaps 'path'");
+                        .allMatch(one -> one.getKey().equals("revision")
+                                ? isRevision(one.getValue())
+                                : one.getValue().isTextual())) {
+            throw Json.malformed("'go-back' stands in place of 'operations'. It has 'target' with 'at', 'from', both,"
+                    + " or the number 'revision'. Or it has 'selector' with 'at'. It may have a 'path'");
         }
         requireKnown(body);
-        String target = wanted.path("target").asText();
         return new What.Back(
-                ModelRequest.target(target),
-                ModelRequest.target(wanted.path("from").asText(target)),
-                wanted.has("at") ? time(wanted.path("at").asText()) : null,
+                goal(wanted),
                 Query.path("path", wanted.path("path").asText("/")),
                 revisions(body.path("revisions")),
                 matched(body));
+    }
+
+    private static What.Goal goal(JsonNode wanted) {
+        if (wanted.has("selector")) {
+            return new What.Goal.Selected(
+                    Selector.parse(wanted.path("selector").asText()),
+                    time(wanted.path("at").asText()));
+        }
+        TargetId target = ModelRequest.target(wanted.path("target").asText());
+        return wanted.has("revision")
+                ? new What.Goal.OfRevision(
+                        target, new Revision(wanted.path("revision").asLong()))
+                : new What.Goal.Version(
+                        target,
+                        ModelRequest.target(wanted.path("from").asText(target.value())),
+                        wanted.has("at") ? time(wanted.path("at").asText()) : null);
+    }
+
+    private static boolean isRevision(JsonNode number) {
+        return number.canConvertToExactIntegral() && number.asLong(-1) >= 0;
     }
 
     private static Instant time(String text) {
@@ -284,8 +311,7 @@ public record TransactionRequest(
         }
         Map<TargetId, Revision> revisions = new HashMap<>();
         json.properties().forEach(member -> {
-            if (!member.getValue().canConvertToExactIntegral()
-                    || member.getValue().asLong(-1) < 0) {
+            if (!isRevision(member.getValue())) {
                 throw Json.malformed("the revision of '" + member.getKey() + "' is no number from 0");
             }
             revisions.put(

@@ -219,6 +219,19 @@ public final class AlarmsFeature implements Feature {
     }
 
     @Override
+    public List<TargetId> troubled(Principal principal) {
+        var rights = new AlarmRights(kernel.authorizer(), principal);
+        List<String> ofSync = List.of(AlarmType.BACKEND_DRIFTED.name(), AlarmType.BACKEND_REFUSED.name());
+        return running.get().list().all().stream()
+                .filter(alarm -> alarm.isRaised()
+                        && !alarm.isClosed()
+                        && !ofSync.contains(alarm.id().type())
+                        && rights.mayRead(alarm.id().resource()))
+                .map(alarm -> alarm.id().target())
+                .toList();
+    }
+
+    @Override
     public Optional<PastAlarms> pastAlarms() {
         return Optional.of(running.get().history());
     }

@@ -69,6 +69,6 @@ public final class LinksFeature implements Feature {
     }
 
     private MapResource resource(Call<?> call) {
-        return new MapResource(kernel.reads(), features, directory, plans, call);
+        return new MapResource(kernel, features, directory, plans, call);
     }
 }

@@ -6,6 +6,7 @@ import com.google.common.base.Strings;
 import dev.trimtab.api.platform.FeaturePorts;
 import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.overview.ListHealth;
+import dev.trimtab.changes.view.DeviceOverlay;
 import dev.trimtab.contract.links.CabledLinkDto;
 import dev.trimtab.contract.links.LinkCheckDto;
 import dev.trimtab.contract.links.LinkDeviceDto;
@@ -15,6 +16,7 @@ import dev.trimtab.contract.links.LinkPlanDto;
 import dev.trimtab.contract.links.LinkSiteDto;
 import dev.trimtab.contract.links.LinkSitesDto;
 import dev.trimtab.contract.links.LostLinkDto;
+import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.read.ReadService;
@@ -41,6 +43,7 @@ final class MapResource {
     private static final int SITES_MAX = 100_000;
 
     private final Directory directory;
+    private final DeviceOverlay overlay;
     private final Plans plans;
     private final Call<?> call;
     private final Network network;
@@ -48,7 +51,9 @@ final class MapResource {
     private final Map<TargetId, Long> alarms;
     private final Map<LoadedModel, ListHealth> ports = new HashMap<>();
 
-    MapResource(ReadService reads, FeaturePorts features, Directory directory, Plans plans, Call<?> call) {
+    MapResource(Kernel kernel, FeaturePorts features, Directory directory, Plans plans, Call<?> call) {
+        ReadService reads = kernel.reads();
+        this.overlay = new DeviceOverlay(kernel);
         this.directory = directory;
         this.plans = plans;
         this.call = call;
@@ -100,7 +105,7 @@ final class MapResource {
     private int portsDown(VisibleTarget target) {
         return ports.computeIfAbsent(
                         target.model(), model -> directory.reader(model).portHealth())
-                .count(target)
+                .count(target, overlay)
                 .of(ListHealth.Tone.BAD);
     }
 

@@ -132,6 +132,11 @@ record DeferredRollouts(
     }
 
     @Override
+    public boolean isOpen(String id) {
+        return rollouts.isOpen(id);
+    }
+
+    @Override
     public void abort(Principal principal, String id, String reason) {
         if (Set.of(Progress.Status.SCHEDULED, Progress.Status.RUNNING, Progress.Status.PAUSED)
                 .contains(rollouts.require(principal, id).status())) {

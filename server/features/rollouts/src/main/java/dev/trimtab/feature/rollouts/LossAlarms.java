@@ -6,6 +6,7 @@ import dev.trimtab.core.feed.TargetChanges.Aspect;
 import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.log.Codec;
 import dev.trimtab.core.log.Table;
+import dev.trimtab.core.log.archive.DeviceArchive;
 import dev.trimtab.core.port.alarm.AlarmId;
 import dev.trimtab.core.port.alarm.AlarmSource;
 import dev.trimtab.core.port.alarm.AlarmType;
@@ -14,9 +15,13 @@ import dev.trimtab.core.port.alarm.Findings;
 import dev.trimtab.core.port.alarm.Resource;
 import dev.trimtab.core.port.alarm.Severity;
 import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.feature.rollouts.health.Losses;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.queries.past.ArchiveService;
 import dev.trimtab.southbound.control.Backends;
+import dev.trimtab.southbound.diff.Nodes;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -24,6 +29,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /** Raises one alarm for each target that has lost a routing neighbour or a LAG member. One thread checks; any may read. Source: ADR 167. */
 final class LossAlarms implements AlarmSource {
@@ -40,7 +47,7 @@ final class LossAlarms implements AlarmSource {
     private final Backends backends;
     private final Table<Losses> table;
     private final Map<LoadedModel, Losses.Lists> byModel = new HashMap<>();
-    private final Set<TargetId> losing = new HashSet<>();
+    private final Set<TargetId> losing = ConcurrentHashMap.newKeySet();
     private long lastChange;
 
     LossAlarms(Kernel kernel, Backends backends) {
@@ -67,6 +74,11 @@ final class LossAlarms implements AlarmSource {
     @Override
     public boolean isIdle() {
         return losing.isEmpty();
+    }
+
+    /** The targets that have lost something, also while their alarm still waits. */
+    List<TargetId> losing() {
+        return List.copyOf(losing);
     }
 
     Losses at(TargetId target) {
@@ -121,7 +133,11 @@ final class LossAlarms implements AlarmSource {
                 || (view.reported().isPresent() && backends.reaches(target) && !backends.lacksHealth(target));
         if (isKnown) {
             losses = losses.after(
-                    view, lists, backends.isStreaming(target), kernel.clock().instant());
+                    view,
+                    lists,
+                    backends.isStreaming(target),
+                    entry -> isDeleted(target, entry),
+                    kernel.clock().instant());
         }
         if (!losses.equals(stored)) {
             table.put(target.value(), losses);
@@ -136,5 +152,19 @@ final class LossAlarms implements AlarmSource {
         } else {
             findings.keep(id::equals);
         }
+    }
+
+    /** Whether the last comparison or the newest version has found an entry deleted at the device. A device's state may just fall silent then. */
+    private boolean isDeleted(TargetId target, Path entry) {
+        Stream<Edit> drifted = backends.lastDrift(target).stream()
+                .flatMap(one -> one.drift().stream())
+                .flatMap(drift -> drift.edits().stream())
+                .filter(edit -> edit.before() == null);
+        Stream<Edit> archived = new DeviceArchive(kernel.store(), kernel.clock())
+                .of(target, new ArchiveService(kernel).addedBy(target), Long.MAX_VALUE)
+                .limit(1)
+                .flatMap(newest -> newest.deviceEdits().stream())
+                .filter(Edit.Delete.class::isInstance);
+        return Stream.concat(drifted, archived).anyMatch(edit -> Nodes.isWithin(entry, edit.path()));
     }
 }

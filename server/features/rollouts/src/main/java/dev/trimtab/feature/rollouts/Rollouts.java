@@ -287,6 +287,10 @@ public final class Rollouts {
                 .orElseThrow(() -> new Failure.NotFound("there is no rollout " + id).asException());
     }
 
+    boolean isOpen(String id) {
+        return workflows.anyInstance(id).filter(one -> one.ended() == null).isPresent();
+    }
+
     /** Returns the waves, with the members as {@code principal} may read them. */
     public List<Progress.Wave> waves(Principal principal, Progress cut) {
         Progress progress = whole(cut);

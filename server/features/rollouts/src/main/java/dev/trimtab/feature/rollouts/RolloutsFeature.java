@@ -12,6 +12,7 @@ import dev.trimtab.contract.rollouts.RolloutsApi;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.port.alarm.AlarmSource;
 import dev.trimtab.core.port.resume.UnfinishedWork;
 import dev.trimtab.core.runtime.controller.Controller;
@@ -120,6 +121,11 @@ public final class RolloutsFeature implements Feature {
     @Override
     public Optional<UnfinishedWork> unfinishedWork() {
         return Optional.of(new OpenRollouts(all));
+    }
+
+    @Override
+    public List<TargetId> troubled(Principal principal) {
+        return losses.losing();
     }
 
     @Override

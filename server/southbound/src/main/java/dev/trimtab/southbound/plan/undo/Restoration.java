@@ -123,7 +123,7 @@ public record Restoration(
     }
 
     /** The configured order, with each other entry right after the one that it follows in {@code placed}. */
-    static Node positions(Path list, TargetSnapshot placed, TargetSnapshot intended) {
+    public static Node positions(Path list, TargetSnapshot placed, TargetSnapshot intended) {
         Set<String> configured = new LinkedHashSet<>(
                 ChangedNodes.order(intended, list, list).text().lines().toList());
         ListMultimap<String, String> followers = ArrayListMultimap.create();

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -68,8 +69,9 @@ public record Losses(Map<String, Known> entries) {
      * Takes what a target reports now.
      *
      * @param isComplete whether the report has no samples, so that an entry which it lacks has left its list
+     * @param isDeleted whether a read of the device's configuration has found an entry gone
      */
-    public Losses after(TargetView view, Lists lists, boolean isComplete, Instant now) {
+    public Losses after(TargetView view, Lists lists, boolean isComplete, Predicate<Path> isDeleted, Instant now) {
         Map<String, Known> next = new TreeMap<>();
         for (WatchedList list : lists.all) {
             Map<String, Item> items = list.items(view, Flaps.NONE);
@@ -78,7 +80,9 @@ public record Losses(Map<String, Known> entries) {
                 if (Changes.covers(list.node, Path.parse(path))
                         && Path.parse(path).elements().size()
                                 == list.node.elements().size()) {
-                    judged(known, items.getOrDefault(path, absent), now).ifPresent(one -> next.put(path, one));
+                    Item item = items.getOrDefault(path, absent);
+                    boolean isGone = !item.hasEvidence() && known.since() == null && isDeleted.test(Path.parse(path));
+                    judged(known, isGone ? HealthComparison.GONE : item, now).ifPresent(one -> next.put(path, one));
                 }
             });
             Maps.filterValues(items, Item::works).keySet().forEach(path -> {

@@ -27,6 +27,7 @@ import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.port.render.RenderState;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.xpath.XNode;
 import dev.trimtab.feature.services.catalog.Catalog;
@@ -34,6 +35,8 @@ import dev.trimtab.feature.services.catalog.CatalogReader;
 import dev.trimtab.feature.services.catalog.Offer;
 import dev.trimtab.feature.services.catalog.Templates;
 import dev.trimtab.feature.services.template.Rule;
+import dev.trimtab.feature.services.template.Schemas;
+import dev.trimtab.feature.services.template.Source;
 import dev.trimtab.feature.services.template.Template;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
@@ -46,6 +49,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
@@ -74,6 +78,26 @@ public final class ServiceRenderer implements Renderer {
     @Override
     public Set<SchemaNode> allocatedLeaves(NormalizedNode system, TargetId target) {
         return catalogs.allocatedLeaves(catalogs.in(system), target, models::findLoaded)
+                .collect(Collectors.toSet());
+    }
+
+    @Override
+    public Set<SchemaNode> targetNames(NormalizedNode system, String service, Set<String> rules) {
+        Supplier<FailureException> refusal = () -> new Failure.FailedPrecondition(
+                        "the service " + service
+                                + " cannot move to another target, because its template does not take the target's name from a leaf of the instance")
+                .asException();
+        Templates all = catalogs.compile(catalogs.in(system), models::findLoaded);
+        Template template = Optional.ofNullable(all.compiled().get(service)).orElseThrow(refusal);
+        return template.rules().stream()
+                .filter(rule -> rules.contains(rule.name()))
+                .flatMap(rule -> Optional.ofNullable(rule.target().name())
+                        .or(() -> Optional.ofNullable(rule.target().selector().name()))
+                        .stream())
+                .map(name -> Source.leafOf(name)
+                        .filter(leaf ->
+                                Schemas.isWithin(leaf, template.instances().node()))
+                        .orElseThrow(refusal))
                 .collect(Collectors.toSet());
     }
 
