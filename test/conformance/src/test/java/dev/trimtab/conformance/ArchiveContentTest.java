@@ -107,7 +107,7 @@ class ArchiveContentTest {
 
         device.restartEmpty();
         await().until(() -> device.read("running", "//host-name").contains("a"));
-        awaitDoubt();
+        target.awaitWords("/api/v1/alarms", target.name() + " has lost most");
         device.configure("<clock><zone>CET</zone></clock>");
         read();
 
@@ -439,7 +439,6 @@ class ArchiveContentTest {
                 .contains("<radio xmlns=\"urn:example:radio\">", "<label>north</label>", "<nacm ");
 
         radio.restartEmpty();
-        awaitDoubt();
         runCommandOfAlarm();
 
         try (Ncclient other = radio.client()) {

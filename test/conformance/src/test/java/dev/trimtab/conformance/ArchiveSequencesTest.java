@@ -3,6 +3,7 @@ package dev.trimtab.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.google.common.io.Closer;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import dev.trimtab.app.start.DataKeyFile;
@@ -12,19 +13,25 @@ import dev.trimtab.fixtures.demo.Clients;
 import dev.trimtab.fixtures.device.DeviceModel;
 import dev.trimtab.fixtures.device.SimulatedDevice;
 import dev.trimtab.fixtures.server.LocalCluster;
+import dev.trimtab.fixtures.server.ServerProcess;
+import dev.trimtab.testing.Jars;
 import dev.trimtab.testing.Scale;
 import dev.trimtab.testing.Seed;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,11 +46,14 @@ class ArchiveSequencesTest {
 
     @Test
     void holdsThroughRandomStepsAndARestart() throws IOException {
-        try (var device = SimulatedDevice.startSwitch();
+        try (var devices = Closer.create();
                 var server = AcmeServer.startEmpty(folder)) {
-            List<ArchiveWalk> walks = IntStream.range(0, Scale.of(2, 30))
-                    .mapToObj(i -> new ArchiveWalk(device, "switch-" + i, 1000 * Seed.VALUE + i))
-                    .toList();
+            List<ArchiveWalk> walks = new ArrayList<>();
+            for (int i = 0; i < Scale.of(2, 30); i++) {
+                var device = SimulatedDevice.startSwitch();
+                devices.register(device::close);
+                walks.add(new ArchiveWalk(device, "switch-" + i, 1000 * Seed.VALUE + i));
+            }
             try (Clients clients = server.clients()) {
                 addModel(clients);
                 for (ArchiveWalk walk : walks) {
@@ -56,6 +66,53 @@ class ArchiveSequencesTest {
                 walks.forEach(walk -> goOn(walk, clients, 15));
             }
         }
+    }
+
+    @Test
+    @Tag("rare")
+    void holdsThroughAClockThatStepsAndSaysWhenADayHasPassedWithoutARead() throws IOException {
+        List<String> command = new ArrayList<>(
+                List.of(System.getProperty("java.home") + "/bin/java", Jars.SHORT_LIVED, WrongClock.option(folder)));
+        command.addAll(List.of("@" + Program.HOME.resolve("distribution/server.options"), "-Xmx512m", "-cp", System.getProperty("java.class.path"), "dev.trimtab.app.Main"));
+        try (var device = SimulatedDevice.startSwitch();
+                var server = ServerProcess.start(command, folder, Map.of());
+                var clients = new Clients(server)) {
+            var walk = new ArchiveWalk(device, "switch", Seed.VALUE).withClock(ahead -> setClock(clients, ahead));
+            addModel(clients);
+            clients.rest("POST", "/api/v1/targets", """
+                {"name": "off", "model": "switch", "version": "1.0.0",
+                 "connection": {"address": "127.0.0.1", "port": %d, "tls": false, "archive": false}}""".formatted(device.port()), "");
+            walk.begin(clients);
+            walk.walk(clients, 30);
+            walk.check(clients);
+
+            assertThat(alarms(clients)).doesNotContain("archive-stale");
+            setClock(clients, Duration.ofHours(25));
+            await().until(() -> alarms(clients).contains("The device of switch has not been archived for a day"));
+            assertThat(alarms(clients)).doesNotContain("The device of off");
+            walk.compare(clients);
+            await().until(() -> !alarms(clients).contains("archive-stale"));
+        }
+    }
+
+    private static String alarms(Clients clients) {
+        return clients.rest("GET", "/api/v1/alarms", "", "").body().path("alarms").toString();
+    }
+
+    /** Returns when a comparison of the target without an archive shows the step. */
+    private void setClock(Clients clients, Duration ahead) {
+        try {
+            WrongClock.set(folder, ahead);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        await().until(() -> {
+            String read = clients.rest("GET", "/api/v1/targets/off/drift", "", "")
+                    .body()
+                    .path("checked")
+                    .asText(Instant.EPOCH.toString());
+            return Duration.between(Instant.now().plus(ahead), Instant.parse(read)).abs().toMinutes() < 30;
+        });
     }
 
     @Test

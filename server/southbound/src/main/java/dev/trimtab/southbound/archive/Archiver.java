@@ -42,7 +42,7 @@ import org.slf4j.event.Level;
  * Decides when a comparison reads all of one device, and stores the answer as a version if it is new. It keeps no configuration between two
  * comparisons. Source: ADR 201.
  *
- * <p>The thread of the comparisons calls it. Any thread may call {@link #request}, {@link #writing} and {@link #status}.
+ * <p>The thread of the comparisons calls it. Any thread may call {@link #request}, {@link #writing}, {@link #suspectsReset} and {@link #status}.
  */
 public final class Archiver {
     private static final Logger log = LoggerFactory.getLogger(Archiver.class);
@@ -67,6 +67,11 @@ public final class Archiver {
     private Instant lastRead = Instant.MIN;
     private Instant lastCheck = Instant.MIN;
     private Instant nextLook = Instant.MIN;
+    private Instant lastReturn = Instant.MIN;
+
+    /** The session of the last read that has counted. */
+    private volatile long session;
+
     private int failures;
 
     /** The digest of the last answer that is known to equal the newest version. */
@@ -96,6 +101,7 @@ public final class Archiver {
             TargetSnapshot given,
             @Nullable DeviceConfiguration found,
             long requests,
+            long session,
             OwnWrites writes) {}
 
     /** Creates an archiver that tells {@code edits} when a new version has an edit of others that is no drift. */
@@ -121,6 +127,13 @@ public final class Archiver {
                 writes.add(new OwnWrites.Write(write.kind(), Path.ROOT));
             }
         }
+    }
+
+    /** Whether a comparison should follow a write, because the device has come back without some of its values. */
+    public boolean suspectsReset() {
+        return backend.session() != session
+                && writes.stream().anyMatch(one -> one.kind() == OwnWrites.Kind.REFILLED)
+                && !status().isOff();
     }
 
     /** Whether the device is known to change a value by itself. */
@@ -166,7 +179,10 @@ public final class Archiver {
         boolean isPeriodic = isCheck
                 && !isWithin(lastCheck, context.connection().drift().interval().dividedBy(2), now);
         long requested = requests.get();
-        if ((requested == served && isWithin(lastRead, pause(isPeriodic), now))
+        // A new session may follow a restart that has emptied the device. One such session in a pause is read at once.
+        long connection = backend.session();
+        boolean isBack = connection != session && failures == 0 && !isWithin(lastReturn, PAUSE, now);
+        if ((requested == served && !isBack && isWithin(lastRead, pause(isPeriodic), now))
                 || whyOff(confirmed).isPresent()) {
             return;
         }
@@ -178,7 +194,7 @@ public final class Archiver {
             List<Backend.Reading> answer = backend.read(Path.ROOT);
             var digest = new Digest(LastComparison.digest(answer), confirmed.revision(), backend.login());
             pending = new Pending(
-                    digest, given, digest.equals(known) ? null : decode(answer, given), requested, written);
+                    digest, given, digest.equals(known) ? null : decode(answer, given), requested, connection, written);
             reads.assumeWhole(answer);
         } catch (BackendRefusedException | BackendUnavailableException | RuntimeException e) {
             served = requested;
@@ -233,7 +249,7 @@ public final class Archiver {
             HashCode answer = Hashing.sha256().hashUnencodedChars(found.json() + found.foreign());
             var digest = new Digest(answer, stored.revision(), backend.login());
             lastRead = context.clock().instant();
-            pending = new Pending(digest, stored, digest.equals(known) ? null : found, requests.get(), OwnWrites.NONE);
+            pending = new Pending(digest, stored, digest.equals(known) ? null : found, requests.get(), backend.session(), OwnWrites.NONE);
         }
     }
 
@@ -254,6 +270,8 @@ public final class Archiver {
             return lookAgain();
         }
         served = read.requests();
+        lastReturn = session != 0 && session != read.session() ? lastRead : lastReturn;
+        session = read.session();
         try {
             List<Instant> announced = edits.announcements();
             Optional<DeviceVersion.Content> next = Optional.ofNullable(read.found())

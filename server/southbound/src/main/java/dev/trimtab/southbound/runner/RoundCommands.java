@@ -214,6 +214,9 @@ public final class RoundCommands {
         Event.OfRound result = driver.write(write);
         if (result instanceof Event.Accepted) {
             audit(write.attempt(), AuditEvent.Outcome.DONE);
+            if (drivers.archiver().suspectsReset()) {
+                runner.submit(new Event.ComparisonRequested(false));
+            }
         }
         return result;
     }
