@@ -3,6 +3,8 @@ package dev.trimtab.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.trimtab.fixtures.device.VendorDevice;
+import dev.trimtab.fixtures.device.Vendor;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -43,6 +45,9 @@ class DeviceHealthTest {
           {"model": "box", "path": "/bgp/neighbor", "alarm-on-loss": true, "health": [
             {"title": "up", "leaf": "session", "value": "up", "tone": "good"}]}]}""";
 
+    private static final LoadedModel MODEL = LoadedModel.load(
+            new ModelDescription(new ModelId("box", "1.0.0"), "", List.of(new YangSource("box.yang", YANG, true))));
+
     private AcmeServer server;
     private Clients clients;
     private SimulatedDevice device;
@@ -51,10 +56,7 @@ class DeviceHealthTest {
     void start(@TempDir Path folder) throws IOException {
         server = AcmeServer.startEmpty(folder);
         clients = server.clients();
-        var source = new YangSource("box.yang", YANG, true);
-        device = SimulatedDevice.start(
-                LoadedModel.load(new ModelDescription(new ModelId("box", "1.0.0"), "", List.of(source))),
-                (_, configuration) -> state(configuration));
+        device = SimulatedDevice.start(MODEL, (_, configuration) -> state(configuration));
         ObjectNode upload = JsonNodeFactory.instance.objectNode();
         upload.withArrayProperty("source")
                 .addObject()
@@ -111,30 +113,31 @@ class DeviceHealthTest {
     }
 
     @Test
-    void onlyNeighbourThatIsDeletedAtTheConsoleIsLost() {
-        device.configure("peer", "/interfaces/interface[name=eth1]", "{}");
-        device.configure("peer", "/bgp/neighbor[name=upstream]", "{}");
-        connect("peer", ", \"telemetry-interval\": 1");
-        read("peer");
-        await().until(() ->
-                send("GET", "/api/v1/targets/peer/losses", "").path("working").asInt() == 1);
-        assertThat(health("peer")).isEqualTo("healthy");
+    void onlyNeighbourThatIsDeletedAtTheConsoleIsLostAlthoughTheSamplesFallSilent() throws IOException {
+        SimulatedDevice inside = SimulatedDevice.start(MODEL, (_, configuration) -> state(configuration));
+        inside.configure(VendorDevice.TARGET, "/interfaces/interface[name=eth1]", "{}");
+        inside.configure(VendorDevice.TARGET, "/bgp/neighbor[name=upstream]", "{}");
+        try (var router = new VendorDevice(Vendor.EOS, MODEL, inside)) {
+            connect("peer", router.port(), ", \"telemetry-interval\": 1");
+            read("peer");
+            await().until(() -> losses().path("working").asInt() == 1);
+            assertThat(health("peer")).isEqualTo("healthy");
 
-        device.delete("peer", "/bgp/neighbor[name=upstream]");
-        read("peer");
+            inside.delete(VendorDevice.TARGET, "/bgp/neighbor[name=upstream]");
+            read("peer");
 
-        await().until(() -> health("peer").equals("degraded"));
-        assertThat(send("GET", "/api/v1/targets/peer/losses", "").findValuesAsText("state"))
-                .containsExactly("gone");
+            await().until(() -> health("peer").equals("degraded"));
+            assertThat(losses().findValuesAsText("state")).containsExactly("gone");
+        }
     }
 
     @Test
     void shelvedAlarmMakesNothingHealthy() {
+        device.configure("shelved", "/interfaces/interface[name=eth1]/mtu", "1400");
         connect("shelved", "");
-        send("PUT", "/api/v1/targets/shelved/data?path=/interfaces/interface[name=eth1]/mtu", "1400");
-        send("PATCH", "/api/v1/targets/system/data?path=/system/alarms", """
-            {"compliance-rule": [{"name": "jumbo", "selector": "trimtab/name=shelved",
-              "path": "/interfaces/interface", "filter": "mtu = 1400"}]}""");
+        read("shelved");
+        device.delete("shelved", "/interfaces");
+        read("shelved"); // the loss raises an alarm
         JsonNode alarm = await().until(
                         () -> send("GET", "/api/v1/alarms?target=shelved", "").findParents("type"),
                         all -> !all.isEmpty())
@@ -147,10 +150,18 @@ class DeviceHealthTest {
                 .contains("degraded");
     }
 
+    private JsonNode losses() {
+        return send("GET", "/api/v1/targets/peer/losses", "");
+    }
+
     private void connect(String name, String settings) {
+        connect(name, device.port(), settings);
+    }
+
+    private void connect(String name, int port, String settings) {
         send("POST", "/api/v1/targets", """
             {"name": "%s", "model": "box", "version": "1.0.0",
-             "connection": {"address": "127.0.0.1", "port": %d, "tls": false%s}}""".formatted(name, device.port(), settings));
+             "connection": {"address": "127.0.0.1", "port": %d, "tls": false%s}}""".formatted(name, port, settings));
         await().until(() -> send("GET", "/api/v1/targets/" + name, "")
                 .at("/state/sync")
                 .asText()

@@ -43,16 +43,27 @@ final class LossAlarms implements AlarmSource {
 
     private static final Duration INTERVAL = Duration.ofSeconds(2);
 
+    private static final int VERSIONS_MAX = 20;
+    private static final int EDITS_MAX = 200;
+
     private final Kernel kernel;
+    private final DeviceArchive archive;
+    private final Map<TargetId, Recent> recent = new HashMap<>();
     private final Backends backends;
     private final Table<Losses> table;
     private final Map<LoadedModel, Losses.Lists> byModel = new HashMap<>();
     private final Set<TargetId> losing = ConcurrentHashMap.newKeySet();
     private long lastChange;
 
+    /** What the last versions of a device have added and deleted, at one stamp of its archive. */
+    private record Recent(long stamp, List<Edited> newestFirst) {}
+
+    private record Edited(Path path, boolean isDeleted) {}
+
     LossAlarms(Kernel kernel, Backends backends) {
         this.kernel = kernel;
         this.backends = backends;
+        archive = new DeviceArchive(kernel.store(), kernel.clock());
         table = new Table<>(kernel.store(), "rollouts/losses/", Codec.json(Rollout.JSON, Losses.class));
     }
 
@@ -106,6 +117,7 @@ final class LossAlarms implements AlarmSource {
     /** Forgets the targets that are removed. If a hint names other lists, all targets are due. */
     private void followSystem() {
         table.removeIf(row -> kernel.targets().settings(new TargetId(row.id())).isEmpty());
+        recent.keySet().removeIf(target -> kernel.targets().settings(target).isEmpty());
         losing.removeIf(target -> kernel.targets().settings(target).isEmpty());
         byModel.keySet()
                 .removeIf(model -> kernel.targets().ofModel(model.id().name()).isEmpty());
@@ -154,17 +166,33 @@ final class LossAlarms implements AlarmSource {
         }
     }
 
-    /** Whether the last comparison or the newest version has found an entry deleted at the device. A device's state may just fall silent then. */
+    /**
+     * Whether the last comparison or a recent version has found an entry deleted at the device. A device that samples says nothing of the
+     * last entry of a list, so that one seems to go on working.
+     */
     private boolean isDeleted(TargetId target, Path entry) {
-        Stream<Edit> drifted = backends.lastDrift(target).stream()
-                .flatMap(one -> one.drift().stream())
-                .flatMap(drift -> drift.edits().stream())
-                .filter(edit -> edit.before() == null);
-        Stream<Edit> archived = new DeviceArchive(kernel.store(), kernel.clock())
-                .of(target, new ArchiveService(kernel).addedBy(target), Long.MAX_VALUE)
-                .limit(1)
-                .flatMap(newest -> newest.deviceEdits().stream())
-                .filter(Edit.Delete.class::isInstance);
-        return Stream.concat(drifted, archived).anyMatch(edit -> Nodes.isWithin(entry, edit.path()));
+        long stamp = archive.stamp(target);
+        Recent edits = recent.compute(
+                target, (_, known) -> known != null && known.stamp() == stamp ? known : recent(target, stamp));
+        return backends.lastDrift(target).stream()
+                        .flatMap(one -> one.drift().stream())
+                        .flatMap(drift -> drift.edits().stream())
+                        .anyMatch(edit -> edit.before() == null && Nodes.isWithin(entry, edit.path()))
+                || edits.newestFirst().stream()
+                        .filter(edit -> Nodes.isWithin(entry, edit.path()))
+                        .limit(1)
+                        .anyMatch(Edited::isDeleted);
+    }
+
+    private Recent recent(TargetId target, long stamp) {
+        return new Recent(
+                stamp,
+                archive.of(target, new ArchiveService(kernel).addedBy(target), Long.MAX_VALUE)
+                        .limit(VERSIONS_MAX)
+                        .flatMap(version -> Stream.concat(version.deviceEdits().stream(), version.ownEdits().stream().filter(Edit.Put.class::isInstance)))
+                        .filter(edit -> edit instanceof Edit.Delete || edit.before() == null)
+                        .limit(EDITS_MAX)
+                        .map(edit -> new Edited(edit.path(), edit instanceof Edit.Delete))
+                        .toList());
     }
 }

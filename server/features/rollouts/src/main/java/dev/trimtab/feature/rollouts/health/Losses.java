@@ -1,5 +1,6 @@
 package dev.trimtab.feature.rollouts.health;
 
+import java.util.function.BiFunction;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.Maps;
 import dev.trimtab.api.rest.overview.ListHealth.Tone;
@@ -73,16 +74,19 @@ public record Losses(Map<String, Known> entries) {
      */
     public Losses after(TargetView view, Lists lists, boolean isComplete, Predicate<Path> isDeleted, Instant now) {
         Map<String, Known> next = new TreeMap<>();
+        BiFunction<String, Item, Item> found = (path, item) ->
+                !(isComplete && item.hasEvidence()) && isDeleted.test(Path.parse(path)) ? HealthComparison.GONE : item;
         for (WatchedList list : lists.all) {
             Map<String, Item> items = list.items(view, Flaps.NONE);
+            items.replaceAll(found);
             Item absent = isComplete && reports(view, list) ? HealthComparison.GONE : Snapshot.NO_DATA;
             entries.forEach((path, known) -> {
                 if (Changes.covers(list.node, Path.parse(path))
                         && Path.parse(path).elements().size()
                                 == list.node.elements().size()) {
-                    Item item = items.getOrDefault(path, absent);
-                    boolean isGone = !item.hasEvidence() && known.since() == null && isDeleted.test(Path.parse(path));
-                    judged(known, isGone ? HealthComparison.GONE : item, now).ifPresent(one -> next.put(path, one));
+                    Item item = items.get(path);
+                    judged(known, item == null ? found.apply(path, absent) : item, now)
+                            .ifPresent(one -> next.put(path, one));
                 }
             });
             Maps.filterValues(items, Item::works).keySet().forEach(path -> {
