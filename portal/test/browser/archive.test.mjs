@@ -110,14 +110,14 @@ it('compares the device with a revision, and revives no account without consent'
 
   const { transactions } = await portal.request('GET', '/api/v1/transactions?target=kept-1');
   const withIntruder = transactions.findLast(one => one.targets[0].imported).targets[0].revision;
-  await page.getByLabel('From').selectOption(String(withIntruder));
+  await page.getByLabel(/^From/).selectOption(String(withIntruder));
   await page.getByText('intruder').first().waitFor();
   await button(page, `Restore revision ${withIntruder}`).click();
   await page.getByText('revives the account').waitFor();
   assert.ok(await button(page, 'Restore it now').isDisabled());
   await look(portal, page, 'archive revision');
 
-  await page.getByLabel('From').selectOption(String(revision));
+  await page.getByLabel(/^From/).selectOption(String(revision));
   await page.getByRole('row', { name: /9000.*1300/ }).waitFor();
   await button(page, `Restore revision ${revision}`).click();
   await button(page, 'Restore it now').click();
@@ -130,13 +130,18 @@ it("shows a port with the device's values, and not with the model's defaults", {
   await until('kept-1', text => text.includes('9100'));
 
   const page = await portal.signedIn('targets/kept-1/ports');
-  await page.getByRole('row', { name: /eth5.*switched off.*9100/ }).waitFor();
+  await page.getByRole('row', { name: /eth5 No 9100/ }).waitFor();
   await look(portal, page, 'archive ports');
 
   const list = await portal.signedIn('targets/kept-1?path=/interfaces/interface');
   await list.getByRole('row', { name: /eth1.*9000/ }).waitFor();
   assert.equal(await list.getByRole('cell', { name: '1500' }).count(), 0);
   await look(portal, list, 'archive list');
+
+  const all = await portal.signedIn('ports?selector=trimtab/name=kept-1');
+  await all.getByRole('row', { name: /eth1.*9000/ }).waitFor();
+  assert.equal(await all.getByRole('cell', { name: 'Yes' }).count(), 0);
+  await look(portal, all, 'archive all ports');
 });
 
 it('does not call the first value of a port a new port', async () => {

@@ -61,6 +61,11 @@ it('imports a NETCONF device with its own models, also after a wrong password', 
   await page.getByText('roof').first().waitFor();
   await page.getByRole('button', { name: 'Show capabilities' }).waitFor();
   await portal.picture(page, 'netconf page');
+  await page.getByRole('navigation', { name: 'Device' }).getByText('Configuration').click();
+  await page.getByRole('region', { name: 'Versions' }).getByText('First read').waitFor();
+  await page.getByRole('button', { name: 'Show the text' }).click();
+  await page.getByText('<name>roof</name>').scrollIntoViewIfNeeded();
+  assert.deepEqual(await findings(page, width => portal.picture(page, `netconf text ${width}`)), []);
 
   const second = await startDevice(test);
   await page.goto(`${portal.url}/portal/add-routers`);

@@ -230,9 +230,9 @@ it('pins the certificate of a gNMI router, builds its model, and repeats a faile
   await page.getByLabel('Other settings').fill('target-name=empty');
   await page.waitForResponse(answer => answer.url().includes('empty'));
   await button(page, 'Add router').click();
-  await page.getByText('0 of 1 imported').waitFor();
+  await page.getByText('1 added with nothing to import').waitFor();
   await button(page, 'Remove, and change the settings').waitFor();
-  await look(portal, page, 'routers failed');
+  await look(portal, page, 'routers empty');
   await button(page, 'Remove, and change the settings').click();
   await page.getByText('More options').click();
   await page.getByLabel('Other settings').fill('get-type=config');

@@ -23,7 +23,7 @@ export function viewOfPage(): View {
 }
 
 /** A page of a device shows no defaults, since the device may have a value that Trimtab does not manage. */
-export function defaultsAt(isDevice: boolean): Query {
+export function defaultsAt(isDevice: boolean): { defaults?: false } {
   return isDevice ? { defaults: false } : {};
 }
 

@@ -2,12 +2,13 @@ import { Component, inject, input, resource } from '@angular/core';
 import { Bulk, Question } from '../../api/bulk';
 import { Problem } from '../../api/problem';
 import { Schemas } from '../../api/schemas';
-import { Target, Targets } from '../../api/targets';
+import { isDevice, Target, Targets } from '../../api/targets';
 import { gridColumns } from '../../model/grid';
 import { someNames } from '../../model/names';
 import { parsePath, schemaPath } from '../../model/path';
 import { MessagePipe } from '../../ui/message-pipe';
 import { ProblemNote } from '../../ui/problem-note';
+import { defaultsAt } from '../../ui/view';
 import { ModelMatches, Table } from './model-matches';
 
 /** Each model takes two requests. */
@@ -97,7 +98,7 @@ export class Matches {
       const fields = grid.leaves.map(({ key }) => (asked.includes(key) ? key : `${key}?`)).join(',') || undefined;
       return [
         {
-          question: { ...question, fields },
+          question: { ...question, fields, ...defaultsAt(isDevice(sample) && !question.devices && !question.archive) },
           models: [sample.model],
           target: sample.name,
           name: path.at(-1)?.name ?? 'target',

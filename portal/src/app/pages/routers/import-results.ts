@@ -14,7 +14,7 @@ const STATES = {
   empty: { rank: 1, tone: 'neutral', text: 'Added' },
   imported: { rank: 2, tone: 'good', text: 'Imported' },
 } as const;
-const EMPTY = "It has no configuration yet, as a spare has none. If it should have some, check the login's rights.";
+const EMPTY = "It shows no configuration, which is right for a spare. If it has some, check the vendor profile and the login's rights.";
 
 interface Result {
   name: string;
@@ -39,12 +39,12 @@ interface Result {
           Keep this tab open.
         }
       </p>
-      @if (!isBusy() && failed().length + empty().length) {
-        <button type="button" class="button" (click)="import(failed().concat(empty()))">
+      @if (!isBusy() && open().length) {
+        <button type="button" class="button" (click)="import(open())">
           {{ failed().length ? 'Try again' : 'Read again' }}
         </button>
-        @if (failed().length === names().length) {
-          <button type="button" class="button" (click)="takenBack.emit(failed())">Remove, and change the settings</button>
+        @if (open().length === names().length) {
+          <button type="button" class="button" (click)="takenBack.emit(open())">Remove, and change the settings</button>
         }
       }
     </div>
@@ -76,6 +76,7 @@ export class ImportResults implements OnInit {
   protected readonly named = (state: Result['state']) => this.results().flatMap(one => (one.state === state ? one.name : []));
   protected readonly failed = computed(() => this.named('failed'));
   protected readonly empty = computed(() => this.named('empty'));
+  protected readonly open = computed(() => [...this.failed(), ...this.empty()]);
   protected readonly shown = computed(() =>
     this.results()
       .toSorted((one, other) => STATES[one.state].rank - STATES[other.state].rank || other.messages.length - one.messages.length)

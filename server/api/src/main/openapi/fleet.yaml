@@ -14,6 +14,7 @@ paths:
         - {name: fields, in: query, description: 'Up to 50 leaves, with commas between them. Those of the filter when left out. A leaf with `?` after it stays empty in a model that lacks it.', schema: {type: string}}
         - {name: search, in: query, description: 'Words that each row must have, in the name of its target, its keys or its values. Case does not count. A number of up to four digits is found whole, or inside a range such as 25..35.', schema: {type: string, maxLength: 200}}
         - {name: count, in: query, description: 'With false, a page asks only the targets that fill it. It has no `count` and `targets`, and `unchecked` is about those targets.', schema: {type: boolean}}
+        - {name: defaults, in: query, description: 'With false, a column is empty where its leaf only has its default. The filter still sees defaults.', schema: {type: boolean}}
         - {name: devices, in: query, description: 'Reads the configuration from the devices now, and stores nothing.', schema: {type: boolean}}
         - {name: archive, in: query, description: 'Answers from the newest archived version of each device, and reads none.', schema: {type: boolean}}
         - {$ref: '#/components/parameters/rows-limit'}

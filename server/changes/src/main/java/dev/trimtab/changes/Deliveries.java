@@ -20,16 +20,15 @@ record Deliveries(BackendResults backends) {
             return answer;
         }
         long begun = System.nanoTime();
-        CommitResult result = withoutReplaced(change, answer.result());
+        CommitResult result = answer.result();
         boolean undoes = change.options().how().undoesIfRefused();
         BackendResults.Awaited awaited = result.index() > 0
-                ? backends.await(result, patience, change.principal(), undoes)
+                ? backends.await(withoutReplaced(change, result), patience, change.principal(), undoes)
                 : new BackendResults.Awaited(List.of(), true);
         List<TargetResult> unchanged = awaited.refusal().isPresent()
                 ? List.of()
                 : backends.awaitUnchanged(change.principal(), result, patience.minusNanos(System.nanoTime() - begun));
-        Answer delivered = answer.with(result)
-                .with(new Answer.Delivery(awaited.results(), awaited.isComplete(), unchanged));
+        Answer delivered = answer.with(new Answer.Delivery(awaited.results(), awaited.isComplete(), unchanged));
         return undoes && !awaited.isComplete()
                 ? delivered.withWarnings(
                         List.of("undo-if-refused has ended with the wait. If a backend refuses transaction "

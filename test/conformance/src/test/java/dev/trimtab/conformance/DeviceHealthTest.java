@@ -110,6 +110,11 @@ class DeviceHealthTest {
         connect("unread", ", \"archive\": false");
 
         await().untilAsserted(() -> assertThat(ports("unread")).contains("eth1").doesNotContain("1500", "true"));
+        send("PUT", "/api/v1/targets/unread/data?path=/interfaces/interface[name=eth1]/enabled", "true");
+        String rows = "/api/v1/rows?selector=trimtab/name=unread&path=/interfaces/interface&fields=enabled,mtu";
+        assertThat(send("GET", rows, "").at("/rows/0/values")).hasSize(2);
+        assertThat(send("GET", rows + "&defaults=false", "").at("/rows/0/values"))
+                .hasToString("{\"enabled\":\"true\"}");
     }
 
     @Test

@@ -44,6 +44,7 @@ final class ModelQuestion {
 
     private final Content content;
     private final boolean addsReported;
+    private final boolean showsDefaults;
 
     /** The entries of one list that the reader sees. */
     private record Entries(VisibleList sight, List<DataContainerNode> nodes) {}
@@ -52,6 +53,7 @@ final class ModelQuestion {
     ModelQuestion(LoadedModel model, Path path, String filterText, List<String> fields, RowQuestion.Use use) {
         boolean isOfRule = use == RowQuestion.Use.OF_RULE;
         this.addsReported = use == RowQuestion.Use.WITH_REPORTED;
+        this.showsDefaults = use != RowQuestion.Use.WITHOUT_DEFAULTS;
         list = list(model, path);
         filter = filterText.isEmpty()
                 ? Optional.empty()
@@ -207,7 +209,7 @@ final class ModelQuestion {
                 if (filter.map(one -> one.matches(sight, entry)).orElse(true)
                         && isRow(target, sight, entry)
                         && (undecided.isEmpty() || !undecided.contains(sight.path(entry)))) {
-                    rows.add(new Found(sight, entry));
+                    rows.add(new Found(showsDefaults ? sight : stored(sight), entry));
                 }
             }
         }
@@ -262,8 +264,12 @@ final class ModelQuestion {
     }
 
     private static boolean reports(Entries some, LeafPath leaf) {
-        var stored = new VisibleList(some.sight().list(), some.sight().visibility(), Existence.STORED);
+        VisibleList stored = stored(some.sight());
         return some.nodes().stream().anyMatch(entry -> leaf.any(stored, entry, _ -> true));
+    }
+
+    private static VisibleList stored(VisibleList sight) {
+        return new VisibleList(sight.list(), sight.visibility(), Existence.STORED);
     }
 
     private final class Found implements RowQuestion.Row {

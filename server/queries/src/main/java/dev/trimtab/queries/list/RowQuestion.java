@@ -90,6 +90,11 @@ public final class RowQuestion {
         return new RowQuestion(path, "", fields, Use.WITH_REPORTED);
     }
 
+    /** Asks for rows whose columns have no defaults. */
+    public static RowQuestion withoutDefaults(String path, String filter, String fields) {
+        return new RowQuestion(path, filter, fields, Use.WITHOUT_DEFAULTS);
+    }
+
     /** The question of a stored rule. Its filter goes on testing a leaf that has become secret, and no row shows the value. */
     public static RowQuestion ofRule(String path, String filter, String fields) {
         return new RowQuestion(path, filter, fields, Use.OF_RULE);
@@ -98,6 +103,7 @@ public final class RowQuestion {
     enum Use {
         PLAIN,
         WITH_REPORTED,
+        WITHOUT_DEFAULTS,
         OF_RULE
     }
 

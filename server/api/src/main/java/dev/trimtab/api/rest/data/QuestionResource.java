@@ -38,8 +38,10 @@ public record QuestionResource(ReadService reads, AnswerSource source) {
 
     public void get(Call<?> call) {
         Query query = call.query();
-        var question =
-                new RowQuestion(query.path("path").toString(), query.text("filter", ""), query.text("fields", ""));
+        String path = query.path("path").toString();
+        RowQuestion question = query.truth("defaults", true)
+                ? new RowQuestion(path, query.text("filter", ""), query.text("fields", ""))
+                : RowQuestion.withoutDefaults(path, query.text("filter", ""), query.text("fields", ""));
         var search = RowSearch.of(query.text("search", ""));
         List<TargetId> targets = reads.select(call.principal(), query.requiredSelector());
         boolean areAllLoaded = Collections.disjoint(Set.copyOf(reads.loading(call.principal())), targets);
