@@ -480,15 +480,11 @@ class DeviceArchiveTest {
         device.configure(target, "/acl/rule[name=dns]", "{\"action\": \"permit\"}");
         run("go-back", target, "--at", friday, "--yes", "--wait", "60");
         long change = lastTransaction();
-        long imported = send("GET", "/api/v1/transactions?limit=2&target=" + target, "")
-                .at("/transactions/1/transaction")
-                .asLong();
         read(target);
         assertThat(versions(target).at("/1/device-edits").findValuesAsText("path"))
                 .contains(MTU);
 
         run("undo", Long.toString(change), "--wait", "60");
-        run("undo", Long.toString(imported), "--wait", "60");
         read(target);
 
         assertThat(versions(target).at("/0/own-edits").findValuesAsText("path")).contains(MTU);

@@ -114,14 +114,17 @@ record DeviceGate(DeliveryState state, Backend backend) {
     List<DestructiveEffect> of(DevicePlanner planner, TargetSnapshot before, TargetSnapshot after, Lineage lineage)
             throws BackendUnavailableException {
         List<Path> places = Difference.paths(before, after);
+        // Without a later revision, both sides are assumed, as after an import that is not committed yet.
+        boolean isNext = after.revision().compareTo(before.revision()) > 0;
         // The device has not got the instances of services that are set aside.
         TargetSnapshot had = state.sent()
                 .confirmed()
-                .filter(one ->
-                        one.model().equals(before.model()) && one.revision().equals(before.revision()))
+                .filter(one -> isNext
+                        && one.model().equals(before.model())
+                        && one.revision().equals(before.revision()))
                 .orElse(before);
         DeviceLosses losses = DeviceLosses.of(had, after, places);
-        if (losses.mayNeedConsent() && after.revision().compareTo(before.revision()) > 0) {
+        if (losses.mayNeedConsent() && isNext) {
             var change = new TargetChange(
                     before.model().id(),
                     after.revision(),
