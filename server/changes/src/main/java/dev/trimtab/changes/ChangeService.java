@@ -73,7 +73,7 @@ public final class ChangeService {
         try {
             return deliveries.await(change, fence.apply(() -> carryOut(change)));
         } finally {
-            if (change.what() instanceof What.Back || change.what() instanceof What.Undo) {
+            if (!change.isDryRun() && (change.what() instanceof What.Back || change.what() instanceof What.Undo)) {
                 lent.settle(); // so that the answer comes after it
             }
         }

@@ -116,8 +116,13 @@ final class RestoreImports {
             }
             throw e;
         } finally {
-            due.addAll(targets);
-            targets.forEach(running::remove);
+            lock.lock(); // or a look that began before the rollout was noted would take the import for abandoned
+            try {
+                due.addAll(targets);
+                targets.forEach(running::remove);
+            } finally {
+                lock.unlock();
+            }
         }
     }
 
@@ -137,12 +142,7 @@ final class RestoreImports {
             long newest = feed.last();
             due.addAll(feed.after(lastChange, Set.of(TargetChanges.Aspect.CONFIGURATION)));
             lastChange = newest;
-            for (TargetId target : List.copyOf(due)) {
-                due.remove(target);
-                if (!settle(target)) {
-                    due.add(target);
-                }
-            }
+            due.removeIf(this::settle);
         } finally {
             lock.unlock();
         }
