@@ -3,7 +3,6 @@ package dev.trimtab.bench;
 import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.core.log.archive.DeviceArchive;
 import dev.trimtab.core.log.archive.DeviceVersion;
-import dev.trimtab.fixtures.device.DeviceModel;
 import dev.trimtab.fixtures.device.SimulatedDevice;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Revision;
@@ -47,7 +46,6 @@ final class ArchiveBench {
         try (var device = SimulatedDevice.start();
                 ServerProcess server = Processes.server(folder);
                 var rest = new AdminClient(server)) {
-            rest.send("PUT", "/api/v1/models/device/1.0.0", new DeviceModel().upload());
             connect(rest, device, "small", ports.subList(0, 48));
             connect(rest, device, "large", ports);
             show.accept(oneLeaf(rest));
