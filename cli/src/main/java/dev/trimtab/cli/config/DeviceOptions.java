@@ -79,7 +79,9 @@ final class DeviceOptions extends Arguments {
     }
 
     private DeviceDto read(ApiClient api, String target, ConfigPath path, boolean isOutline) {
-        var call = Call.at(TargetsApi.GET_DEVICE, target, path).query("outline", isOutline ? true : null).query("removed", removed.get() ? true : null);
+        var call = Call.at(TargetsApi.GET_DEVICE, target, path)
+                .query("outline", isOutline ? true : null)
+                .query("removed", removed.get() ? true : null);
         return at.get()
                 .map(time -> call.query("at", time.end()).aboutThePast())
                 .orElseGet(() -> call.query("read", true).longerBy(READ_TIME))

@@ -36,13 +36,21 @@ public final class ArchiveCommand {
                 archive.option("--limit COUNT", "the maximum number of versions, up to 1000. The default is 20", 20);
         var accepts = archive.flag("--accept", "accepts the newest version, which is doubted");
         var showsText = archive.flag("--text", "prints the device's own text, with its secrets");
-        var at = archive.optionOf("--at TIME", "with --text: the text of this time, " + UserTime.EXAMPLES, UserTime.class);
-        var from = archive.optionOf("--from TIME", "with --text: prints the difference since this time", UserTime.class);
-        var file = archive.optionOf("--file FILE", "with --text: saves the exact text in a new file that only you can read", Path.class);
-        var removed = archive.flag("--removed", "reads the archive of a target that was removed; only for administrators");
+        var at = archive.optionOf(
+                "--at TIME", "with --text: the text of this time, " + UserTime.EXAMPLES, UserTime.class);
+        var from =
+                archive.optionOf("--from TIME", "with --text: prints the difference since this time", UserTime.class);
+        var file = archive.optionOf(
+                "--file FILE", "with --text: saves the exact text in a new file that only you can read", Path.class);
+        var removed =
+                archive.flag("--removed", "reads the archive of a target that was removed; only for administrators");
         var output = archive.output();
         archive.runs(api -> {
-            if (showsText.get() ? accepts.get() : (at.get().isPresent() || from.get().isPresent() || file.get().isPresent())) {
+            if (showsText.get()
+                    ? accepts.get()
+                    : (at.get().isPresent()
+                            || from.get().isPresent()
+                            || file.get().isPresent())) {
                 throw new WrongInputException("--at, --from and --file need --text, and --accept goes without it");
             }
             if (from.get().isPresent() && file.get().isPresent()) {
@@ -60,9 +68,10 @@ public final class ArchiveCommand {
                         Call.of(TargetsApi.ACCEPT_DEVICE_VERSION, target.get()),
                         accepted -> List.of("accepted the version of " + accepted.time()));
             } else if (showsText.get()) {
-                var call = Call.of(TargetsApi.GET_DEVICE_TEXT, target.get()).query("removed", removed.get() ? true : null)
-                                .query("at", at.get().map(UserTime::end).orElse(null))
-                                .query("from", from.get().map(UserTime::end).orElse(null));
+                var call = Call.of(TargetsApi.GET_DEVICE_TEXT, target.get())
+                        .query("removed", removed.get() ? true : null)
+                        .query("at", at.get().map(UserTime::end).orElse(null))
+                        .query("from", from.get().map(UserTime::end).orElse(null));
                 if (file.get().isPresent()) {
                     String text = call.json(api).path("text").asText();
                     Files.writeString(Files.createFile(file.get().orElseThrow(), SessionFile.ownerOnly()), text);
@@ -73,7 +82,8 @@ public final class ArchiveCommand {
                 output.print(
                         api,
                         range.addTo(Call.of(TargetsApi.LIST_DEVICE_VERSIONS, target.get()))
-                                .query("removed", removed.get() ? true : null).query("limit", limit.get()),
+                                .query("removed", removed.get() ? true : null)
+                                .query("limit", limit.get()),
                         ArchiveCommand::table);
             }
             return 0;

@@ -62,7 +62,7 @@ class DiskReserveTest {
         public static void main(String[] arguments) throws IOException {
             Path disk = Path.of(arguments[0]);
             try (var server = new RunningServer(disk, Map.of());
- var device = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
+                    var device = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
                 new Scenario(server, disk, device.getLocalPort()).run();
             }
         }
@@ -75,7 +75,11 @@ class DiskReserveTest {
                             .status())
                     .isEqualTo(201);
             for (String target : List.of("one", "two")) {
-                passes("PUT", TARGET + target, "{'model':'aether','version':'2.1.0','connection':{'address':'127.0.0.1','tls':false,'port':" + device + "}}");
+                passes(
+                        "PUT",
+                        TARGET + target,
+                        "{'model':'aether','version':'2.1.0','connection':{'address':'127.0.0.1','tls':false,'port':"
+                                + device + "}}");
                 passes("PUT", "/aether/v2.1.x/" + target + "/site/lab", "{'description':'a lab'}");
             }
             leaveFree(100);

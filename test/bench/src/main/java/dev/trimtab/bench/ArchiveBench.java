@@ -4,6 +4,7 @@ import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.core.log.archive.DeviceArchive;
 import dev.trimtab.core.log.archive.DeviceVersion;
 import dev.trimtab.fixtures.device.SimulatedDevice;
+import dev.trimtab.fixtures.server.ServerProcess;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
@@ -24,7 +25,6 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import dev.trimtab.fixtures.server.ServerProcess;
 
 /** What the versions of a large device cost on the disk, and what it costs to read them. */
 final class ArchiveBench {
@@ -76,7 +76,10 @@ final class ArchiveBench {
 
     private static void read(AdminClient rest, String target) {
         AlarmBench.await(() -> {
-            String answer = rest.send("GET", "/api/v1/targets/" + target + "/device?read=true&path=/interfaces/interface%5Bname=eth0%5D", "");
+            String answer = rest.send(
+                    "GET",
+                    "/api/v1/targets/" + target + "/device?read=true&path=/interfaces/interface%5Bname=eth0%5D",
+                    "");
             return answer.contains("\"checked\"") && !answer.contains("\"problem\"");
         });
     }
@@ -85,9 +88,19 @@ final class ArchiveBench {
     private static Row oneLeaf(AdminClient rest) {
         String leaf = "/device/v1.0.x/%s/interfaces/interface/eth0/mtu?unmanaged=true";
         double[] millis = best(
-                500, List.of(() -> rest.download(leaf.formatted("large")), () -> rest.download(leaf.formatted("small"))));
+                500,
+                List.of(() -> rest.download(leaf.formatted("large")), () -> rest.download(leaf.formatted("small"))));
         double ratio = millis[0] / millis[1];
-        return new Row("archive.get", "one leaf, 4,800 ports", millis[0], "ms", null, "48 ports", ratio, "at most 2", ratio <= 2);
+        return new Row(
+                "archive.get",
+                "one leaf, 4,800 ports",
+                millis[0],
+                "ms",
+                null,
+                "48 ports",
+                ratio,
+                "at most 2",
+                ratio <= 2);
     }
 
     /** The first version, which is whole, counts too. */
@@ -97,11 +110,21 @@ final class ArchiveBench {
             device.configure("large", "/interfaces/interface[name=eth" + (1 + 23 * edit) + "]/mtu", "1500");
             read(rest, "large");
         }
-        double bytes = Stream.of(Objects.requireNonNull(folder.resolve("data/archive").toFile().listFiles()))
+        double bytes = Stream.of(Objects.requireNonNull(
+                                folder.resolve("data/archive").toFile().listFiles()))
                         .mapToLong(File::length)
                         .sum()
                 / (double) EDITS;
-        return new Row("archive.size", "one changed leaf, 4,800 ports", bytes, "bytes", null, "2 kB", bytes / 2000, "below 1", bytes < 2000);
+        return new Row(
+                "archive.size",
+                "one changed leaf, 4,800 ports",
+                bytes,
+                "bytes",
+                null,
+                "2 kB",
+                bytes / 2000,
+                "below 1",
+                bytes < 2000);
     }
 
     /** Without the decoding, which is the same for each version. The value is that of the slowest among the oldest and some others. */
@@ -120,11 +143,25 @@ final class ArchiveBench {
             double[] millis = best(
                     50,
                     Stream.of(VERSIONS - 1, 0, 1, 255, 1000, 5000, 9000)
-                            .<Runnable>map(version -> () -> archive.configuration(archive.versionAt(LARGE, 0, times.get(version)).orElseThrow()))
+                            .<Runnable>map(version ->
+                                    () -> archive.configuration(archive.versionAt(LARGE, 0, times.get(version))
+                                            .orElseThrow()))
                             .toList());
-            double slowest = IntStream.range(1, millis.length).mapToDouble(i -> millis[i]).max().orElseThrow();
+            double slowest = IntStream.range(1, millis.length)
+                    .mapToDouble(i -> millis[i])
+                    .max()
+                    .orElseThrow();
             double ratio = slowest / millis[0];
-            return new Row("archive.oldest", "10,000 versions, 4,800 ports", slowest, "ms", null, "the newest", ratio, "at most 3", ratio <= 3);
+            return new Row(
+                    "archive.oldest",
+                    "10,000 versions, 4,800 ports",
+                    slowest,
+                    "ms",
+                    null,
+                    "the newest",
+                    ratio,
+                    "at most 3",
+                    ratio <= 3);
         }
     }
 

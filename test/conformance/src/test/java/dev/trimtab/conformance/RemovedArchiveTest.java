@@ -69,14 +69,17 @@ class RemovedArchiveTest {
         assertThat(versions("reused", "?removed=true").findValuesAsText("time"))
                 .contains(first)
                 .doesNotContain(second);
-        assertThat(versions("reused", "").findValuesAsText("time")).contains(second).doesNotContain(first);
+        assertThat(versions("reused", "").findValuesAsText("time"))
+                .contains(second)
+                .doesNotContain(first);
         assertThat(admin.run("get", "-t", "reused", "--at", first).text()).doesNotContain("first-owner");
         assertThat(operator.run("get", "-t", "reused", "--removed").text())
                 .contains("only administrators")
                 .doesNotContain("first-owner");
         assertThat(run("archive", "reused", "--removed")).contains(first).doesNotContain(second);
         assertThat(operator.run("archive", "reused", "--removed").text()).contains("only administrators");
-        assertThat(operator.run("archive", "reused", "--removed", "--text").text()).contains("only administrators");
+        assertThat(operator.run("archive", "reused", "--removed", "--text").text())
+                .contains("only administrators");
         assertThat(admin.run("get", "-t", "never", "--removed").text()).contains("has nothing of a removed target");
     }
 

@@ -45,16 +45,25 @@ public record DeviceTexts(Kernel kernel) {
         var archive = new ArchiveService(kernel);
         ArchiveService.Removed removed = archive.removed(reader, ArchiveLog.Series.texts(target));
         requireRight(reader, target);
-        Optional<String> off = TextFetches.whyOff(archive.removedAt(reader, target, Instant.MAX).snapshot().model());
+        Optional<String> off = TextFetches.whyOff(
+                archive.removedAt(reader, target, Instant.MAX).snapshot().model());
         return new DeviceArchive(kernel.store(), kernel.clock())
-                .textAt(target, removed.addedBy(), time == null ? removed.last() : Comparators.min(time, removed.last()))
+                .textAt(
+                        target,
+                        removed.addedBy(),
+                        time == null ? removed.last() : Comparators.min(time, removed.last()))
                 .filter(_ -> off.isEmpty())
-                .orElseThrow(() -> new Failure.NotFound("the archive of the removed target " + target + " has no text of that time").asException());
+                .orElseThrow(() -> new Failure.NotFound(
+                                "the archive of the removed target " + target + " has no text of that time")
+                        .asException());
     }
 
     private void requireRight(Principal reader, TargetId target) {
         if (!kernel.authorizer().decide(reader, Action.READ_TEXT, target).isEverything()) {
-            throw new Failure.Denied("the text of a device has its secrets, and needs the right read-text on all of target " + target).asException();
+            throw new Failure.Denied(
+                            "the text of a device has its secrets, and needs the right read-text on all of target "
+                                    + target)
+                    .asException();
         }
     }
 

@@ -220,8 +220,8 @@ public record Candidate(
         Map<TargetId, Base> bases = new HashMap<>();
         parts.forEach((target, part) -> bases.put(target, part.base()));
         boolean isUrgent = isOfSystem()
-                && UrgentEdits.areAll(Maps.transformValues(
-                        parts, part -> part.change().edits()));
+                && UrgentEdits.areAll(
+                        Maps.transformValues(parts, part -> part.change().edits()));
         return new Append(id, bases, reads, payload, records, isUrgent);
     }
 

@@ -34,10 +34,14 @@ final class UrgentEdits {
     private static boolean isUrgent(Edit edit) {
         return switch (edit.path().elements().stream().map(PathElement::name).collect(Collectors.joining("/"))) {
             case "system" -> sections(edit).allMatch(UrgentEdits::isUrgent);
-            case "system/retention", "system/retention/days", "system/retention/transactions", "system/retention/archive-size" -> true;
+            case "system/retention",
+                    "system/retention/days",
+                    "system/retention/transactions",
+                    "system/retention/archive-size" -> true;
             case "system/targets/target/connection/archive" ->
                 edit instanceof Edit.Put put && put.json().equals("false");
-            case "system/bindings", "system/bindings/binding", "system/targets", "system/targets/target" -> edit instanceof Edit.Delete;
+            case "system/bindings", "system/bindings/binding", "system/targets", "system/targets/target" ->
+                edit instanceof Edit.Delete;
             case "system/bindings/binding/user", "system/bindings/binding/group" -> addsNobody(edit);
             default -> false;
         };

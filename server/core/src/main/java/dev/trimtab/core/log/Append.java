@@ -53,7 +53,8 @@ public record Append(
 
     /** Returns an entry for the {@link ArchiveLog}. It names its target in {@code reads}, and depends on no state. */
     public static Append ofArchive(ArchiveLog.Series series, byte[] payload) {
-        return new Append(series.isText() ? OF_TEXT : OF_VERSION, Map.of(), Map.of(series.target(), Base.NONE), payload);
+        return new Append(
+                series.isText() ? OF_TEXT : OF_VERSION, Map.of(), Map.of(series.target(), Base.NONE), payload);
     }
 
     boolean isOfArchive() {

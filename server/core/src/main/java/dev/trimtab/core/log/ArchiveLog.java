@@ -25,7 +25,8 @@ public interface ArchiveLog {
 
         public static Series of(CommittedTransaction entry) {
             return new Series(
-                    Iterables.getOnlyElement(entry.revisions().keySet()), entry.id().equals(Append.OF_TEXT));
+                    Iterables.getOnlyElement(entry.revisions().keySet()),
+                    entry.id().equals(Append.OF_TEXT));
         }
     }
 

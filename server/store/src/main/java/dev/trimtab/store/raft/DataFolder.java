@@ -34,7 +34,8 @@ final class DataFolder implements AutoCloseable {
      * Opening one of these changes only the mark. Format 6 would misread undos, imports and the pauses of a restore. Format 7 would deliver
      * effects that lack consent, and let the accounts of a restore sign in. Format 8 could not read the differences in the archive.
      */
-    private static final List<String> FORMATS_WITH_KEYRING = List.of("trimtab-store 6", "trimtab-store 7", "trimtab-store 8");
+    private static final List<String> FORMATS_WITH_KEYRING =
+            List.of("trimtab-store 6", "trimtab-store 7", "trimtab-store 8");
     /** Each is followed by the id of the key file's key, which encrypts the data itself. Opening one makes a keyring with that key, and changes the mark. */
     private static final List<String> EARLIER_FORMATS =
             List.of("trimtab-store 2", "trimtab-store 3", "trimtab-store 4", "trimtab-store 5");

@@ -58,8 +58,7 @@ public final class ArchiveRetention {
      * @param end null while the target exists
      * @param isNeeded whether it has the newest entry of that life, or the last undoubted one
      */
-    private record Judged(
-            Series series, Run run, @Nullable Run next, Lives.@Nullable Event end, boolean isNeeded) {
+    private record Judged(Series series, Run run, @Nullable Run next, Lives.@Nullable Event end, boolean isNeeded) {
         /** The time from which its age counts. */
         Instant since() {
             return next != null
@@ -158,7 +157,8 @@ public final class ArchiveRetention {
                 Optional<Lives.Event> end = lives.endOf(run.transaction, isListed);
                 Run next = later != null && end.equals(Optional.ofNullable(later.end())) ? later.run() : null;
                 hasUndoubted &= next != null;
-                later = new Judged(series, run, next, end.orElse(null), next == null || (run.hasUndoubted && !hasUndoubted));
+                later = new Judged(
+                        series, run, next, end.orElse(null), next == null || (run.hasUndoubted && !hasUndoubted));
                 hasUndoubted |= run.hasUndoubted;
                 all.add(later);
             }
@@ -185,8 +185,8 @@ public final class ArchiveRetention {
     /** Chooses the oldest runs of whichever target has most, until the rest fits. A target within an equal share of the budget loses none. */
     private static List<Judged> beyond(long budget, List<Judged> all) {
         Map<TargetId, Share> shares = new HashMap<>();
-        all.forEach(one -> shares.computeIfAbsent(one.series().target(), _ -> new Share())
-                .add(one));
+        all.forEach(one ->
+                shares.computeIfAbsent(one.series().target(), _ -> new Share()).add(one));
         var largest = new PriorityQueue<Share>(Comparator.comparingLong(share -> -share.bytes));
         largest.addAll(shares.values());
         List<Judged> chosen = new ArrayList<>();
@@ -228,9 +228,12 @@ public final class ArchiveRetention {
             bases.add(one.run().base);
             places.add(Range.closed(one.run().base, one.run().last));
         }
-        log.replace(places, logged -> Optional.of(new ArchiveEntry(logged))
-                .filter(entry -> !entry.isDeleted() && bases.contains(entry.place().base()))
-                .map(ArchiveEntry::deleted));
+        log.replace(
+                places,
+                logged -> Optional.of(new ArchiveEntry(logged))
+                        .filter(entry -> !entry.isDeleted()
+                                && bases.contains(entry.place().base()))
+                        .map(ArchiveEntry::deleted));
         runs.all().values().forEach(list -> list.removeIf(run -> bases.contains(run.base)));
     }
 

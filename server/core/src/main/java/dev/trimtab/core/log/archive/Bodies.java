@@ -44,7 +44,8 @@ record Bodies(ArchiveLog log) {
                 return ArchiveEntry.payload(isCopy, isDoubted, place, summary, difference);
             }
         }
-        return ArchiveEntry.payload(isCopy, isDoubted, ArchiveEntry.Place.BASE, summary, VersionCodec.packed(out -> out.write(body)));
+        return ArchiveEntry.payload(
+                isCopy, isDoubted, ArchiveEntry.Place.BASE, summary, VersionCodec.packed(out -> out.write(body)));
     }
 
     /** The base first; empty if one of them is deleted. */

@@ -6,8 +6,8 @@ import com.google.common.collect.AbstractIterator;
 import com.google.common.collect.Comparators;
 import com.google.common.collect.Streams;
 import com.google.common.util.concurrent.Striped;
-import dev.trimtab.core.log.ArchiveLog.Series;
 import dev.trimtab.core.log.ArchiveLog;
+import dev.trimtab.core.log.ArchiveLog.Series;
 import dev.trimtab.core.log.CommittedTransaction;
 import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.target.Models;
@@ -148,7 +148,8 @@ public final class DeviceArchive {
         try {
             Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
             long last = log.lastIndex();
-            Instant stored = last == 0 ? now : new ArchiveEntry(log.read(last, 1).getFirst()).stored();
+            Instant stored =
+                    last == 0 ? now : new ArchiveEntry(log.read(last, 1).getFirst()).stored();
             latest = Stream.of(latest, stored)
                     .filter(time -> time.isBefore(now.plus(CLOCK_STEP_MAX)))
                     .reduce(now, Comparators::max);
@@ -243,7 +244,8 @@ public final class DeviceArchive {
         return entries(below, (index, max) -> log.before(Series.versions(target), index, max))
                 .takeWhile(entry -> entry.transaction() >= addedBy)
                 .filter(entry -> !entry.time().equals(later.getAndSet(entry.time())))
-                .filter(entry -> !entry.isDeleted() && runs.computeIfAbsent(entry.place().base(), _ -> isKept(entry)));
+                .filter(entry ->
+                        !entry.isDeleted() && runs.computeIfAbsent(entry.place().base(), _ -> isKept(entry)));
     }
 
     /** A run is deleted from its base on. */
@@ -257,7 +259,8 @@ public final class DeviceArchive {
     public Stream<DeviceVersion> all(Instant since, Instant until, long below) {
         return entries(Math.min(below, firstFrom(until)), this::before)
                 .takeWhile(entry -> !entry.stored().isBefore(since))
-                .filter(entry -> !entry.isDeleted() && !entry.isCopy() && !entry.series().isText())
+                .filter(entry ->
+                        !entry.isDeleted() && !entry.isCopy() && !entry.series().isText())
                 .map(VersionCodec::decode);
     }
 

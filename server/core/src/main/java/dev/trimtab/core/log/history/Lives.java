@@ -41,7 +41,8 @@ public final class Lives {
         Revision backTo = lineage.backTo();
         return backTo == null
                 ? lineage.undone().equals(events.getLast().revision())
-                : events.size() == 1 || backTo.compareTo(events.get(events.size() - 2).revision()) >= 0;
+                : events.size() == 1
+                        || backTo.compareTo(events.get(events.size() - 2).revision()) >= 0;
     }
 
     /** The transaction that has added the newest target; 0 if the history lacks it. */

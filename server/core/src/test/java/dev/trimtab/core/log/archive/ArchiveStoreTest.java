@@ -36,8 +36,8 @@ class ArchiveStoreTest {
     private static final Instant START = Instant.now().truncatedTo(ChronoUnit.MILLIS);
 
     private final Random random = new Random(Seed.VALUE);
-    private final TestServer server = new TestServer(
-            TestModels.versions("m", Map.of("1.0.0", "module m { namespace 'urn:m'; prefix m; leaf a { type string; } }")));
+    private final TestServer server = new TestServer(TestModels.versions(
+            "m", Map.of("1.0.0", "module m { namespace 'urn:m'; prefix m; leaf a { type string; } }")));
     private final ArchiveLog log = server.store().archive();
     private Duration passed = Duration.ZERO;
     private Duration clockError = Duration.ZERO;
@@ -136,7 +136,8 @@ class ArchiveStoreTest {
         assertThat(at(BUSY, doubted.get(20))).as("no other version stands in").isEmpty();
         assertThat(at(BUSY, doubted.get(95))).isPresent();
         assertThat(archive.of(BUSY, 0, Long.MAX_VALUE))
-                .allSatisfy(version -> assertThat(archive.configuration(version).json()).isNotEmpty());
+                .allSatisfy(version ->
+                        assertThat(archive.configuration(version).json()).isNotEmpty());
     }
 
     @Test
