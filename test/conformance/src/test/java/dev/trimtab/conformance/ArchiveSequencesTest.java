@@ -73,7 +73,12 @@ class ArchiveSequencesTest {
     void holdsThroughAClockThatStepsAndSaysWhenADayHasPassedWithoutARead() throws IOException {
         List<String> command = new ArrayList<>(
                 List.of(System.getProperty("java.home") + "/bin/java", Jars.SHORT_LIVED, WrongClock.option(folder)));
-        command.addAll(List.of("@" + Program.HOME.resolve("distribution/server.options"), "-Xmx512m", "-cp", System.getProperty("java.class.path"), "dev.trimtab.app.Main"));
+        command.addAll(List.of(
+                "@" + Program.HOME.resolve("distribution/server.options"),
+                "-Xmx512m",
+                "-cp",
+                System.getProperty("java.class.path"),
+                "dev.trimtab.app.Main"));
         try (var device = SimulatedDevice.startSwitch();
                 var server = ServerProcess.start(command, folder, Map.of());
                 var clients = new Clients(server)) {
@@ -96,7 +101,10 @@ class ArchiveSequencesTest {
     }
 
     private static String alarms(Clients clients) {
-        return clients.rest("GET", "/api/v1/alarms", "", "").body().path("alarms").toString();
+        return clients.rest("GET", "/api/v1/alarms", "", "")
+                .body()
+                .path("alarms")
+                .toString();
     }
 
     /** Returns when a comparison of the target without an archive shows the step. */
@@ -111,7 +119,10 @@ class ArchiveSequencesTest {
                     .body()
                     .path("checked")
                     .asText(Instant.EPOCH.toString());
-            return Duration.between(Instant.now().plus(ahead), Instant.parse(read)).abs().toMinutes() < 30;
+            return Duration.between(Instant.now().plus(ahead), Instant.parse(read))
+                            .abs()
+                            .toMinutes()
+                    < 30;
         });
     }
 

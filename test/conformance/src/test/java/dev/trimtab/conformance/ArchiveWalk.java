@@ -93,7 +93,8 @@ final class ArchiveWalk {
             {"models": {"model": [{"name": "uplinks", "version": "1.0.0",
                "source": [{"file-name": "uplinks.yang", "implemented": true, "text": %s}]}]},
              "targets": {"target": [{"name": "uplinks", "model": "uplinks", "version": "1.0.0"}]},
-             "services": {"service": [{"name": "uplinks", "role": "operator", "shared-target": ["%s"], "template": %s}]}}""".formatted(TextNode.valueOf(SERVICE_MODEL), target, TextNode.valueOf(TEMPLATE))));
+             "services": {"service": [{"name": "uplinks", "role": "operator", "shared-target": ["%s"], "template": %s}]}}""".formatted(
+                        TextNode.valueOf(SERVICE_MODEL), target, TextNode.valueOf(TEMPLATE))));
         compare(clients);
     }
 
@@ -398,7 +399,8 @@ final class ArchiveWalk {
                 }
                 value = JSON.createArrayNode().addAll(entries);
             }
-            if (!name.equals("contact") && !Set.of("mtu=1500", "enabled=true").contains(name + "=" + value)
+            if (!name.equals("contact")
+                    && !Set.of("mtu=1500", "enabled=true").contains(name + "=" + value)
                     && !(value.isContainerNode() && value.isEmpty())) {
                 plain.set(name, value);
             }

@@ -17,7 +17,8 @@ public record DoubtedVersions(Kernel kernel, Backends backends) {
     public Instant accept(Principal principal, TargetId target) {
         var _ = kernel.reads().read(principal, Action.READ, target);
         if (!kernel.authorizer().decide(principal, Action.WRITE, target).isEverything()) {
-            throw new Failure.Denied("accepting a version needs the right to write all of target " + target).asException();
+            throw new Failure.Denied("accepting a version needs the right to write all of target " + target)
+                    .asException();
         }
         var archive = new DeviceArchive(kernel.store(), kernel.clock());
         long addedBy = new ChangeLog(kernel.store(), kernel.transactions().earlierTargets()).addedBy(target);
@@ -27,7 +28,8 @@ public record DoubtedVersions(Kernel kernel, Backends backends) {
                                 "the newest version of target " + target + " is not doubted")
                         .asException());
         if (!backends.accept(newest)) {
-            throw new Failure.FailedPrecondition("target " + target + " has just got a newer version; look at that first")
+            throw new Failure.FailedPrecondition(
+                            "target " + target + " has just got a newer version; look at that first")
                     .asException();
         }
         return newest.time();

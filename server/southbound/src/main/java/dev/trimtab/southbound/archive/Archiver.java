@@ -249,7 +249,13 @@ public final class Archiver {
             HashCode answer = Hashing.sha256().hashUnencodedChars(found.json() + found.foreign());
             var digest = new Digest(answer, stored.revision(), backend.login());
             lastRead = context.clock().instant();
-            pending = new Pending(digest, stored, digest.equals(known) ? null : found, requests.get(), backend.session(), OwnWrites.NONE);
+            pending = new Pending(
+                    digest,
+                    stored,
+                    digest.equals(known) ? null : found,
+                    requests.get(),
+                    backend.session(),
+                    OwnWrites.NONE);
         }
     }
 

@@ -30,7 +30,8 @@ record Doubt(TargetSnapshot good, Set<Path> own, Set<Path> refilled, boolean was
         if (has.isEmpty() || DeviceLosses.isMost(lost.size(), had.size())) {
             return true;
         }
-        // A correction hides a reset, however much of the device is managed. So after one only the values of others count.
+        // A correction hides a reset, however much of the device is managed. So after one only the values of others
+        // count.
         long missed = lost.size()
                 + has.stream().filter(value -> Nodes.isWithin(value, refilled)).count();
         if (!wasDoubted && !DeviceLosses.isMost(missed, had.size())) {

@@ -43,7 +43,11 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
  * @param writes since the last read
  */
 record NextVersion(
-        BackendContext context, DeviceArchive archive, TargetSnapshot given, OwnWrites writes, RestlessValues restless) {
+        BackendContext context,
+        DeviceArchive archive,
+        TargetSnapshot given,
+        OwnWrites writes,
+        RestlessValues restless) {
     /** The nodes that one transaction has changed, with their parents. */
     private record Change(TargetSnapshot before, TargetSnapshot after, List<Edit> edits, boolean isUndo) {}
 
@@ -62,11 +66,13 @@ record NextVersion(
         TargetSnapshot device = withoutWriteOnly(read.found().snapshot(given), skipped);
         noteHashes(device, read.habits(), skipped);
         DeviceVersion newest = versions().findFirst().orElse(null);
-        DeviceVersion last = newest != null && newest.model().equals(given.model().id()) ? newest : null;
+        DeviceVersion last =
+                newest != null && newest.model().equals(given.model().id()) ? newest : null;
         ArchivedDevice before = last == null ? null : decoded(last);
         List<Edit> all = before == null ? List.of() : TreeParts.edits(before.snapshot(), device);
         List<Change> changes = last == null || all.isEmpty() ? List.of() : changesSince(last.revision());
-        Map<Boolean, List<Edit>> byOwner = all.stream().collect(Collectors.partitioningBy(edit -> isOwn(edit, changes)));
+        Map<Boolean, List<Edit>> byOwner =
+                all.stream().collect(Collectors.partitioningBy(edit -> isOwn(edit, changes)));
         List<Edit> own = byOwner.getOrDefault(true, List.of());
         List<Edit> others = byOwner.getOrDefault(false, List.of());
 
@@ -87,9 +93,11 @@ record NextVersion(
         }
 
         var after = new ArchivedDevice(now, given.model(), device, skipped);
-        Predicate<Edit> isKnown = edit -> before != null && !before.hasSkipped(edit.path()) && !after.hasSkipped(edit.path());
+        Predicate<Edit> isKnown =
+                edit -> before != null && !before.hasSkipped(edit.path()) && !after.hasSkipped(edit.path());
         // What comes or goes with another login may have been there all the time.
-        boolean seesTheSame = last == null || last.login().isEmpty() || last.login().equals(read.login());
+        boolean seesTheSame =
+                last == null || last.login().isEmpty() || last.login().equals(read.login());
         List<Edit> atDevice = others.stream()
                 .filter(isKnown.and(edit -> seesTheSame || (edit instanceof Edit.Put && edit.before() != null)))
                 .toList();
@@ -108,7 +116,11 @@ record NextVersion(
                         .map(one -> new DeviceVersion.Author(one.user(), one.source()))
                         .toList(),
                 named.hasOthers(),
-                newest != null && (newest.isDoubted() || last == null || others.stream().anyMatch(this::mayLose)) && isDoubted(after, newest, before, own),
+                newest != null
+                        && (newest.isDoubted()
+                                || last == null
+                                || others.stream().anyMatch(this::mayLose))
+                        && isDoubted(after, newest, before, own),
                 read.login(),
                 read.announced()));
     }
@@ -153,7 +165,10 @@ record NextVersion(
     /** @param before the newest version, if it is decoded already */
     private boolean isDoubted(
             ArchivedDevice device, DeviceVersion newest, @Nullable ArchivedDevice before, List<Edit> own) {
-        Set<Path> written = own.stream().filter(NextVersion::removes).map(Edit::path).collect(Collectors.toCollection(HashSet::new));
+        Set<Path> written = own.stream()
+                .filter(NextVersion::removes)
+                .map(Edit::path)
+                .collect(Collectors.toCollection(HashSet::new));
         for (var older = versions().iterator(); older.hasNext(); ) {
             DeviceVersion version = older.next();
             if (!version.isDoubted()) {
@@ -169,7 +184,9 @@ record NextVersion(
     /** Another value of a leaf is no loss. That spares most versions the count. */
     private boolean mayLose(Edit edit) {
         return edit instanceof Edit.Delete
-                || (removes(edit) && !Nodes.isValue(PathResolver.logged(given.model(), edit.path()).schema()));
+                || (removes(edit)
+                        && !Nodes.isValue(
+                                PathResolver.logged(given.model(), edit.path()).schema()));
     }
 
     /** An entry that the server adds again may lack what others had in it, and that is no deletion of the server. */
@@ -183,30 +200,25 @@ record NextVersion(
             return device;
         }
         List<Edit> deletes = new ArrayList<>();
-        TreeParts.walk(device,
-                (path, leaf, _) -> {
-                    if (leaf.hasWriteOnly() && !leaf.isKey() && !path.hasWildcard()) {
-                        deletes.add(new Edit.Delete(path, ""));
-                        skipped.add(new DeviceVersion.Skipped(path, DeviceVersion.Skipped.WRITE_ONLY));
-                    }
-                });
+        TreeParts.walk(device, (path, leaf, _) -> {
+            if (leaf.hasWriteOnly() && !leaf.isKey() && !path.hasWildcard()) {
+                deletes.add(new Edit.Delete(path, ""));
+                skipped.add(new DeviceVersion.Skipped(path, DeviceVersion.Skipped.WRITE_ONLY));
+            }
+        });
         return Nodes.written(device, deletes);
     }
 
     private void noteHashes(TargetSnapshot device, Backend.Habits habits, List<DeviceVersion.Skipped> skipped) {
         var hashed = new HashedLeaves(habits, context.connection().drift());
-        TreeParts.walk(device,
-                (path, leaf, value) -> {
-                    if (!leaf.isKey()
-                            && !path.hasWildcard()
-                            && hashed.isOnlyHash(
-                                    path,
-                                    leaf,
-                                    value,
-                                    () -> Nodes.json(device, path).equals(Nodes.json(given, path)))) {
-                        skipped.add(new DeviceVersion.Skipped(path, DeviceVersion.Skipped.HASHED));
-                    }
-                });
+        TreeParts.walk(device, (path, leaf, value) -> {
+            if (!leaf.isKey()
+                    && !path.hasWildcard()
+                    && hashed.isOnlyHash(
+                            path, leaf, value, () -> Nodes.json(device, path).equals(Nodes.json(given, path)))) {
+                skipped.add(new DeviceVersion.Skipped(path, DeviceVersion.Skipped.HASHED));
+            }
+        });
     }
 
     /** Whether a device that still has a version has lost or ignored a later change. Without a new version, it would seem to have that change. */
@@ -275,7 +287,8 @@ record NextVersion(
         try {
             return writes.covers(OwnWrites.Kind.DELETED, edit.path())
                     || (!changes.isEmpty()
-                            && context.claimsOn(given).ownsList(NodeKey.of(edit.path()).list()));
+                            && context.claimsOn(given)
+                                    .ownsList(NodeKey.of(edit.path()).list()));
         } catch (BackendUnavailableException e) {
             throw new IllegalStateException("the claims of services are not known yet", e);
         }

@@ -56,7 +56,8 @@ final class RestlessValues {
         if (!hasResumed) {
             newest.skipped().stream()
                     .filter(one -> one.rule().equals(DeviceVersion.Skipped.RESTLESS))
-                    .forEach(one -> restless.putIfAbsent(one.path(), new Seen(hash(newest.snapshot(), one.path()), now)));
+                    .forEach(one ->
+                            restless.putIfAbsent(one.path(), new Seen(hash(newest.snapshot(), one.path()), now)));
         }
         hasResumed = true;
     }
@@ -72,8 +73,12 @@ final class RestlessValues {
         Predicate<Path> mayBe = mayBeRestless(device, managed);
         Map<Path, Set<Integer>> next = new HashMap<>();
         for (Edit edit : unexplained) {
-            if (edit instanceof Edit.Put put && put.before() != null && next.size() < MAX && isLeaf(device, put.path())) {
-                Set<Integer> values = new HashSet<>(runs.getOrDefault(put.path(), Set.of(put.before().hashCode())));
+            if (edit instanceof Edit.Put put
+                    && put.before() != null
+                    && next.size() < MAX
+                    && isLeaf(device, put.path())) {
+                Set<Integer> values = new HashSet<>(
+                        runs.getOrDefault(put.path(), Set.of(put.before().hashCode())));
                 if (values.add(put.json().hashCode()) && mayBe.test(put.path())) {
                     if (values.size() <= CHANGES) {
                         next.put(put.path(), values);

@@ -46,7 +46,8 @@ public final class TextFetches {
         last = now;
         try {
             backend.ownText()
-                    .ifPresent(found -> archive.addText(given.target(), context.log().addedBy(given.target()), found.source(), found.text()));
+                    .ifPresent(found -> archive.addText(
+                            given.target(), context.log().addedBy(given.target()), found.source(), found.text()));
             hasFailed = false;
         } catch (BackendRefusedException | BackendUnavailableException | RuntimeException e) {
             if (!hasFailed) {

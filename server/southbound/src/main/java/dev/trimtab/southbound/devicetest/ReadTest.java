@@ -166,7 +166,10 @@ public record ReadTest(TestRun run, Remedies remedies) {
                 if (text == null) {
                     run.skips(Aspect.OWN_TEXT, "the vendor's file names no request for it");
                 } else if (text.refusal().isEmpty()) {
-                    run.works(Aspect.OWN_TEXT, "lines in " + text.source() + ": " + text.text().lines().count());
+                    run.works(
+                            Aspect.OWN_TEXT,
+                            "lines in " + text.source() + ": "
+                                    + text.text().lines().count());
                 } else {
                     run.fails(Aspect.OWN_TEXT, text.refusal(), remedy + " Until then, the archive keeps the XML.");
                 }

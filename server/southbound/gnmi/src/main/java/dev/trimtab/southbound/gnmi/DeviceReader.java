@@ -165,7 +165,8 @@ record DeviceReader(GnmiConnection connection, DeviceValues values, Duration tim
         try {
             String text = get(request).stream()
                     .flatMap(notification -> notification.getUpdateList().stream())
-                    .map(update -> update.getVal().getAsciiVal() + update.getVal().getStringVal())
+                    .map(update ->
+                            update.getVal().getAsciiVal() + update.getVal().getStringVal())
                     .collect(Collectors.joining());
             if (text.isBlank()) {
                 throw new BackendRefusedException("the answer to '" + command + "' has no text");

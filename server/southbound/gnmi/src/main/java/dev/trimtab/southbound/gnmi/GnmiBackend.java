@@ -307,7 +307,9 @@ final class GnmiBackend implements Backend {
     @Override
     public Optional<OwnText> ownText() throws BackendRefusedException, BackendUnavailableException {
         String command = values.paths().profile().vendor().textCommand();
-        return command.isEmpty() ? Optional.empty() : Optional.of(new OwnText("the output of '" + command + "'", reader.output(command), ""));
+        return command.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new OwnText("the output of '" + command + "'", reader.output(command), ""));
     }
 
     @Override

@@ -125,7 +125,8 @@ record VendorProfile(String name, NetconfFacts facts, boolean usesOwnXml) implem
         }
         return Optional.of(session.read(facts.text())
                 .everything()
-                .filter(one -> one.name().equals(facts.textElement()) && !one.text().isBlank())
+                .filter(one ->
+                        one.name().equals(facts.textElement()) && !one.text().isBlank())
                 .findFirst()
                 .orElseThrow(() -> RpcException.notUnderstood("no text in an element " + facts.textElement()))
                 .text());

@@ -11,4 +11,5 @@ import java.util.concurrent.CompletableFuture;
  * @param identity the fingerprint of the host key, with a mark if a second device has that key
  * @param user the account that has logged in
  */
-public record Transport(InputStream in, OutputStream out, CompletableFuture<Boolean> closed, String identity, String user) {}
+public record Transport(
+        InputStream in, OutputStream out, CompletableFuture<Boolean> closed, String identity, String user) {}
