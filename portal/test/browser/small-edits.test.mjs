@@ -104,8 +104,8 @@ it('verifies a change, and shows why it was undone', async test => {
 });
 
 it('goes back to the revision before the imports without an archive, and keeps what the switch had then', async () => {
-  await portal.request('PATCH', '/system/v1.0.x/system/system/targets/target/small-2/connection', { archive: false });
   await portal.request('POST', '/api/v1/targets/small-2/import');
+  await portal.request('PATCH', '/system/v1.0.x/system/system/targets/target/small-2/connection', { archive: false });
   const page = await portal.signedIn('targets/small-2/compare?from=1');
   await button(page, 'Restore revision 1').click();
   await page.getByText(/^Left out: what was only imported or adopted after revision 1 stays/i).waitFor();

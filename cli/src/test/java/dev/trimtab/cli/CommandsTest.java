@@ -364,7 +364,7 @@ class CommandsTest {
 
     @Test
     void revisionsAreComparedInColours() {
-        server.answer("GET /api/v1/targets/acme/diff?from=3&to=5&device=true&read=true", 200, """
+        server.answer("GET /api/v1/targets/acme/diff?device=true&from=3&read=true&to=5", 200, """
             {"target": "acme", "from": {"revision": 3, "model": "aether", "version": "2.0.0"},
              "to": {"revision": 5, "model": "aether", "version": "2.1.0"},
              "edits": [{"path": "/a", "before": 1, "after": 2}]}\

@@ -47,7 +47,7 @@ public final class ChangeService {
         takeovers = backends.imports();
         importFirst = new ImportFirst(backends.priorImports(), kernel.transactions(), kernel.reads());
         resolver = new Resolver(kernel, sets, devices, importFirst);
-        lent = new RestoreImports(kernel, id -> isOpen(id, changeRequests, deferred));
+        lent = new RestoreImports(kernel, changeRequests, deferred);
         commits = new Commits(kernel.transactions(), changeRequests, importFirst, lent, resolver);
         deliveries = new Deliveries(backends.results());
         otherVersions = new OtherVersionWrites(kernel.reads(), versions, resolver, commits);
@@ -73,20 +73,13 @@ public final class ChangeService {
         try {
             return deliveries.await(change, fence.apply(() -> carryOut(change)));
         } finally {
-            if (!change.isDryRun() && (change.what() instanceof What.Back || change.what() instanceof What.Undo)) {
-                lent.settle(); // so that the answer comes after it
-            }
+            lent.settleAfter(change);
         }
     }
 
     /** The background work that undoes the imports of restores which are not in effect. */
     public Controller restoreImports() {
         return lent.controller();
-    }
-
-    private static boolean isOpen(String id, ChangeRequests requests, Supplier<Optional<DeferredChanges>> deferred) {
-        return requests.status(id).filter(status -> status.isOpen()).isPresent()
-                || deferred.get().filter(feature -> feature.isOpen(id)).isPresent();
     }
 
     /** Takes only the last step, for a caller that has had to stop after the commit. */
@@ -123,11 +116,7 @@ public final class ChangeService {
             }
         }
         Resolved resolved = resolver.resolve(change, edits);
-        return lending(change, resolved, () -> commits.of(change, resolved));
-    }
-
-    private Answer lending(Change change, Resolved resolved, Supplier<Answer> work) {
-        return resolved.back() == null || change.isDryRun() ? work.get() : lent.during(resolved.imports(), work);
+        return lent.during(resolved, () -> commits.of(change, resolved));
     }
 
     /** Tries the command, plans the change, commits its imports, and hands it over. */
@@ -138,7 +127,7 @@ public final class ChangeService {
             return handedOver(change, List.of(), Deferral.NONE.startedAs(earlier.get()));
         }
         Resolved resolved = resolver.resolve(change, edits);
-        return lending(change, resolved, () -> defer(change, resolved, how, feature));
+        return lent.during(resolved, () -> defer(change, resolved, how, feature));
     }
 
     private Answer defer(Change change, Resolved resolved, How.Deferred how, DeferredChanges feature) {

@@ -1,5 +1,6 @@
 package dev.trimtab.changes;
 
+import dev.trimtab.reviews.changerequest.ChangeRequests;
 import com.google.common.collect.ConcurrentHashMultiset;
 import com.google.common.collect.Multiset;
 import dev.trimtab.core.Kernel;
@@ -26,6 +27,7 @@ import dev.trimtab.southbound.service.PriorImports;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Lock;
@@ -50,7 +52,10 @@ final class RestoreImports {
     private static final int CHANGES_MAX = 100;
 
     private final Kernel kernel;
+
+    /** Whether a deferred change or a change request may still commit something. */
     private final Predicate<String> isOpen;
+
     private final ChangeLog changes;
     private final Table<List<Lent>> table;
     private final Multiset<TargetId> running = ConcurrentHashMultiset.create();
@@ -61,7 +66,7 @@ final class RestoreImports {
     /**
      * One import.
      *
-     * @param awaited the id of the rollout or the change request that has yet to make the restore; empty for none
+     * @param awaited the id of the deferred change or the change request that has yet to make the restore; empty for none
      */
     private record Lent(Revision revision, String awaited) {
         static Lent parse(String line) {
@@ -70,10 +75,10 @@ final class RestoreImports {
         }
     }
 
-    /** @param isOpen whether a rollout or a change request may still commit something */
-    RestoreImports(Kernel kernel, Predicate<String> isOpen) {
+    RestoreImports(Kernel kernel, ChangeRequests requests, Supplier<Optional<DeferredChanges>> deferred) {
         this.kernel = kernel;
-        this.isOpen = isOpen;
+        isOpen = id -> requests.status(id).filter(status -> status.isOpen()).isPresent()
+                || deferred.get().filter(feature -> feature.isOpen(id)).isPresent();
         changes = new ChangeLog(kernel.store(), kernel.transactions().earlierTargets());
         table = new Table<>(
                 kernel.store(),
@@ -101,8 +106,12 @@ final class RestoreImports {
                 .toList();
     }
 
-    /** Runs a restore, and keeps its imports meanwhile, and while a rollout or a change request waits with it. */
-    Answer during(List<PriorImports.Import> imports, Supplier<Answer> restore) {
+    /** Makes a change. If it is a restore, its imports are kept meanwhile, and while a deferred change or a change request waits with it. */
+    Answer during(Resolved resolved, Supplier<Answer> restore) {
+        if (resolved.back() == null || resolved.command().dryRun()) {
+            return restore.get();
+        }
+        List<PriorImports.Import> imports = resolved.imports();
         List<TargetId> targets =
                 imports.stream().map(PriorImports.Import::target).toList();
         running.addAll(targets);
@@ -116,7 +125,7 @@ final class RestoreImports {
             }
             throw e;
         } finally {
-            lock.lock(); // or a look that began before the rollout was noted would take the import for abandoned
+            lock.lock(); // or a look that began before the deferred change was noted would take the import for abandoned
             try {
                 due.addAll(targets);
                 targets.forEach(running::remove);
@@ -134,8 +143,15 @@ final class RestoreImports {
                         .toList())));
     }
 
+    /** Lets the answer to a restore or an undo come after the undo of an import that it causes. */
+    void settleAfter(Change change) {
+        if (!change.isDryRun() && (change.what() instanceof What.Back || change.what() instanceof What.Undo)) {
+            settle();
+        }
+    }
+
     /** Looks at the targets that have changed. One that cannot be settled now stays due. */
-    void settle() {
+    private void settle() {
         lock.lock();
         try {
             TargetChanges feed = kernel.targets().changes();
