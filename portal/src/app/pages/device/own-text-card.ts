@@ -25,7 +25,9 @@ import { saveFile } from '../../ui/save-file';
     @if (found.error(); as error) {
       <tt-problem [error]="error" />
     } @else if (found.hasValue()) {
-      <p class="soft small">Source: {{ found.value().source }}. The device has had this text since <tt-ago [time]="found.value().time" isExact />.</p>
+      <p class="soft small">
+        Source: {{ found.value().source }}. The device has had this text since <tt-ago [time]="found.value().time" isExact />.
+      </p>
       @if (found.value().text ?? found.value().difference; as text) {
         <pre tabindex="0">{{ text }}</pre>
       } @else {

@@ -20,15 +20,17 @@ record Deliveries(BackendResults backends) {
             return answer;
         }
         long begun = System.nanoTime();
-        CommitResult result = answer.result();
+        CommitResult result = withoutReplaced(change, answer.result());
         boolean undoes = change.options().how().undoesIfRefused();
         BackendResults.Awaited awaited = result.index() > 0
-                ? backends.await(withoutReplaced(change, result), patience, change.principal(), undoes)
+                ? backends.await(result, patience, change.principal(), undoes)
                 : new BackendResults.Awaited(List.of(), true);
         List<TargetResult> unchanged = awaited.refusal().isPresent()
                 ? List.of()
-                : backends.awaitUnchanged(change.principal(), result, patience.minusNanos(System.nanoTime() - begun));
-        Answer delivered = answer.with(new Answer.Delivery(awaited.results(), awaited.isComplete(), unchanged));
+                : backends.awaitUnchanged(
+                        change.principal(), answer.result(), patience.minusNanos(System.nanoTime() - begun));
+        Answer delivered = answer.with(result)
+                .with(new Answer.Delivery(awaited.results(), awaited.isComplete(), unchanged));
         return undoes && !awaited.isComplete()
                 ? delivered.withWarnings(
                         List.of("undo-if-refused has ended with the wait. If a backend refuses transaction "
@@ -36,7 +38,7 @@ record Deliveries(BackendResults backends) {
                 : delivered;
     }
 
-    /** A device that is replaced loses its services, and is not waited for, since it may be dead. */
+    /** A device that is replaced loses its services, and is left out of the wait and its answer, since it may be dead. */
     private static CommitResult withoutReplaced(Change change, CommitResult result) {
         return change.what() instanceof What.Back back
                         && back.goal() instanceof What.Goal.Version version

@@ -1,6 +1,5 @@
 package dev.trimtab.changes;
 
-import dev.trimtab.reviews.changerequest.ChangeRequests;
 import com.google.common.collect.ConcurrentHashMultiset;
 import com.google.common.collect.Multiset;
 import dev.trimtab.core.Kernel;
@@ -20,6 +19,7 @@ import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.reviews.changerequest.ChangeRequests;
 import dev.trimtab.southbound.archive.RestorePlace;
 import dev.trimtab.southbound.records.ChangeLog;
 import dev.trimtab.southbound.records.LoggedChange;
@@ -125,7 +125,8 @@ final class RestoreImports {
             }
             throw e;
         } finally {
-            lock.lock(); // or a look that began before the deferred change was noted would take the import for abandoned
+            lock.lock(); // or a look that began before the deferred change was noted would take the import for
+            // abandoned
             try {
                 due.addAll(targets);
                 targets.forEach(running::remove);

@@ -3,14 +3,14 @@ package dev.trimtab.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.trimtab.fixtures.device.VendorDevice;
-import dev.trimtab.fixtures.device.Vendor;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.fixtures.demo.Clients;
 import dev.trimtab.fixtures.device.SimulatedDevice;
+import dev.trimtab.fixtures.device.Vendor;
+import dev.trimtab.fixtures.device.VendorDevice;
 import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.YangSource;

@@ -189,7 +189,9 @@ final class LossAlarms implements AlarmSource {
                 stamp,
                 archive.of(target, new ArchiveService(kernel).addedBy(target), Long.MAX_VALUE)
                         .limit(VERSIONS_MAX)
-                        .flatMap(version -> Stream.concat(version.deviceEdits().stream(), version.ownEdits().stream().filter(Edit.Put.class::isInstance)))
+                        .flatMap(version -> Stream.concat(
+                                version.deviceEdits().stream(),
+                                version.ownEdits().stream().filter(Edit.Put.class::isInstance)))
                         .filter(edit -> edit instanceof Edit.Delete || edit.before() == null)
                         .limit(EDITS_MAX)
                         .map(edit -> new Edited(edit.path(), edit instanceof Edit.Delete))

@@ -1,6 +1,5 @@
 package dev.trimtab.feature.rollouts.health;
 
-import java.util.function.BiFunction;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.Maps;
 import dev.trimtab.api.rest.overview.ListHealth.Tone;
@@ -19,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
