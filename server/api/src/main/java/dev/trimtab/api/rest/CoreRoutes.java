@@ -233,7 +233,6 @@ final class CoreRoutes {
         routes.handle(
                 FleetApi.ASK_TARGETS,
                 new QuestionResource(services.kernel().reads(), services.base().backends())::get);
-        ReadService reads = services.kernel().reads();
         routes.answer(FleetApi.GET_OVERVIEW, new OverviewResource(services.kernel(), services.features())::get);
         var picks = new PickResource(api.configurations(), services.picks());
         var forms = new FormResource(services.changeSets(), services.kernel().transactions(), picks);

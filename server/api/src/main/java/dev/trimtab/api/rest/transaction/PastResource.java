@@ -128,7 +128,7 @@ public record PastResource(PastService past, ReadService reads, DeviceViews devi
     /** Names the visible values that change by themselves. */
     private static Optional<String> restless(DeviceViews.View from, DeviceViews.View to) {
         List<String> paths = Stream.of(from, to)
-                .flatMap(side -> Stream.ofNullable(side.archived())
+                .flatMap(side -> Optional.ofNullable(side.archived()).stream()
                         .flatMap(archived -> archived.skipped().stream())
                         .filter(one -> one.rule().equals(DeviceVersion.Skipped.RESTLESS)
                                 && side.visible().visibility().visible(one.path()))
