@@ -101,7 +101,7 @@ class ArchiveContentTest {
             })
     void partlyManagedRouterThatRestartsEmptyIsDoubtedAndTheAlarmsCommandBringsItBack(String managed)
             throws IOException {
-        start(Vendor.STANDARD, "");
+        start(Vendor.STANDARD, REPORT);
         target.apply("PATCH", "/configuration", managed);
         read();
 

@@ -176,15 +176,14 @@ final class ArchiveWalk {
         JsonNode good = fill(clients);
         steps.add("empty restart");
         device.restartEmpty();
-        doubted(clients, good);
-        if (hasService || random.nextBoolean()) {
-            steps.add("correction");
-            await().atMost(PATIENCE).until(() -> {
+        // The server writes its own values again, and a person insists on what it holds back.
+        await().atMost(PATIENCE).alias(steps.toString()).until(() -> {
+            JsonNode drift = clients.rest("GET", url("/drift"), "", "").body();
+            if (!drift.path("edits").isEmpty()) {
                 clients.rest("POST", url("/drift/correct?allow-effects=resume"), "", "");
-                JsonNode drift = clients.rest("GET", url("/drift"), "", "").body();
-                return drift.has("checked") && drift.path("edits").isEmpty();
-            });
-        }
+            }
+            return drift.path("known").asBoolean() && drift.path("edits").isEmpty();
+        });
         goBack(clients, doubted(clients, good));
     }
 
@@ -245,6 +244,17 @@ final class ArchiveWalk {
         JsonNode removal = ok(clients.rest("DELETE", url(""), "", ""));
         assertThat(clients.rest("GET", url("/versions"), "", "").status()).isEqualTo(404);
         ok(clients.rest("POST", "/api/v1/transactions/" + removal.path("transaction") + "/rollback", "", ""));
+        // A switch that differs is held now, until a person has decided.
+        await().atMost(PATIENCE).alias(steps.toString()).until(() -> {
+            String sync = clients.rest("GET", url(""), "", "")
+                    .body()
+                    .at("/state/sync")
+                    .asText();
+            if (sync.equals("held")) {
+                clients.rest("POST", url("/drift/adopt"), "", "");
+            }
+            return Set.of("in-sync", "drifted").contains(sync);
+        });
         compare(clients);
         check(clients);
     }
