@@ -29,8 +29,8 @@ record Deliveries(BackendResults backends) {
                 ? List.of()
                 : backends.awaitUnchanged(
                         change.principal(), answer.result(), patience.minusNanos(System.nanoTime() - begun));
-        Answer delivered = answer.with(result)
-                .with(new Answer.Delivery(awaited.results(), awaited.isComplete(), unchanged));
+        Answer delivered =
+                answer.with(result).with(new Answer.Delivery(awaited.results(), awaited.isComplete(), unchanged));
         return undoes && !awaited.isComplete()
                 ? delivered.withWarnings(
                         List.of("undo-if-refused has ended with the wait. If a backend refuses transaction "

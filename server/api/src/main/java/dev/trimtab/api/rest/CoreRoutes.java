@@ -57,7 +57,6 @@ import dev.trimtab.contract.server.ServerApi;
 import dev.trimtab.contract.targets.TargetsApi;
 import dev.trimtab.contract.transactions.TransactionsApi;
 import dev.trimtab.contract.workflows.WorkflowsApi;
-import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.runtime.controller.Health;
 import dev.trimtab.core.runtime.controller.Supervisor;
 import io.javalin.http.Handler;
