@@ -50,7 +50,6 @@ final class Standby implements AutoCloseable {
     private final CloseStack parts = new CloseStack();
     private final Supervisor supervisor = new Supervisor();
     private final Library library = new Library();
-    private final Clock clock;
     private final Loading loading;
     private final RaftConfigStore store;
     private final CheckpointFolder checkpoints;
@@ -67,7 +66,6 @@ final class Standby implements AutoCloseable {
 
     /** Returns when the configurations are restored. The caller closes {@code loading} and {@code store}, after this. */
     Standby(ServerConfig config, Loading loading, RaftConfigStore store, Clock clock) throws IOException {
-        this.clock = clock;
         this.loading = loading;
         this.store = store;
         this.firstPassword = new FirstPassword(config);
