@@ -28,6 +28,7 @@ const HEADINGS: Record<string, string | undefined> = {
   'deny guard-rails': 'A guard rail does not allow this',
   'deny lock': 'Another commit has to be confirmed or undone first',
   'deny ownership': 'This has to be changed in Git',
+  'deny policy': 'The policy does not allow this',
   'divert rights': 'You may propose this, and somebody else commits it',
   'divert ownership': 'This goes to a branch in Git, and takes effect when that is merged',
 };

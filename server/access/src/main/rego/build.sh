@@ -14,7 +14,7 @@ opa=${OPA:-$tools/bin/opa}
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 cd "$here" # The module names the files that it was compiled from: they must not depend on the checkout.
-"$opa" build --target wasm --entrypoint trimtab/authz/decision --output "$work/bundle.tar.gz" trimtab
+"$opa" build --target wasm --entrypoint trimtab/authz/decision --output "$work/bundle.tar.gz" trimtab/authz.rego
 tar -xzf "$work/bundle.tar.gz" -C "$work" /policy.wasm 2> /dev/null || tar -xzf "$work/bundle.tar.gz" -C "$work" policy.wasm
 mkdir -p "$(dirname "$out")"
 install -m 644 "$work/policy.wasm" "$out"

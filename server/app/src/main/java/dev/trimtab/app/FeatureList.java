@@ -1,5 +1,6 @@
 package dev.trimtab.app;
 
+import dev.trimtab.feature.approvals.policy.AdmissionPolicy;
 import dev.trimtab.adapter.kit.Access;
 import dev.trimtab.api.feature.Feature;
 import dev.trimtab.api.platform.Platform;
@@ -80,7 +81,7 @@ public final class FeatureList {
                         unrestored,
                         data.resolve("git")),
                 p -> new ApprovalsFeature(
-                        p.kernel(), p.changeRequests(), p.base().identities().people()),
+                        p.kernel(), p.changeRequests(), p.base().identities().people(), new AdmissionPolicy(p.kernel().targets(), config.opa())),
                 p -> new LoopsFeature(p.kernel(), p.changeSets(), p.changeRequests(), p.history()),
                 p -> new TelemetryFeature(
                         p.kernel(),

@@ -26,11 +26,11 @@ import org.slf4j.LoggerFactory;
 /**
  * The provider's metadata and keys.
  *
- * <p>Both are read again every quarter of an hour, and when a token names a key that is not known, but then at most every five
+ * <p>Both are read again every minute while tokens come, and when a token names a key that is not known, but then at most every five
  * seconds, whoever sends such tokens. Keys that are known stay so for a day while the provider cannot be asked. Thread-safe.
  */
 final class Provider implements JWKSource<SecurityContext> {
-    static final Duration FRESH = Duration.ofMinutes(15);
+    static final Duration FRESH = Duration.ofMinutes(1);
     static final Duration KEPT = Duration.ofDays(1);
     static final Duration PAUSE = Duration.ofSeconds(5);
     private static final Logger log = LoggerFactory.getLogger(Provider.class);

@@ -1,5 +1,7 @@
 package dev.trimtab.access.policy;
 
+import dev.trimtab.core.authz.Source;
+import dev.trimtab.engine.failure.FailureException;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import dev.trimtab.core.authz.Action;
@@ -24,7 +26,8 @@ import org.slf4j.LoggerFactory;
  * Asks the Rego policy, with the roles and bindings that are configured now. Thread-safe.
  *
  * <p>A decision depends on what is asked and on what is configured, and is kept for as long as both stay the same. When the policy cannot be
- * evaluated nobody is let in, and nobody is told that something does not exist: the answer is that the server is unavailable.
+ * evaluated nobody is let in, and nobody is told that something does not exist: the answer is that the server is unavailable. Only an
+ * administrator with an account of this server can then still read, without secrets, and check the server, to find the cause.
  */
 public final class PolicyAuthorizer implements AlarmAuthorizer {
     /** Most decisions kept; one is needed per set of groups, subject, action and target in use. */
@@ -102,10 +105,36 @@ public final class PolicyAuthorizer implements AlarmAuthorizer {
         if (known != null) {
             return known;
         }
-        PolicyDecision answer = ask(PolicyQuestion.of(now.rules(), principal, action, target));
+        PolicyDecision answer;
+        try {
+            answer = ask(PolicyQuestion.of(now.rules(), principal, action, target));
+        } catch (FailureException away) {
+            if (!isLocalAdministrator(principal) || (action != Action.READ && action != Action.REVEAL)) {
+                throw away;
+            }
+            return action == Action.READ ? PolicyDecision.EVERYTHING : PolicyDecision.NOTHING;
+        }
         PolicyDecision decision = model.map(answer::withCanonicalKeys).orElse(answer);
         now.decisions().put(asked, decision);
         return decision;
+    }
+
+    @Override
+    public boolean mayDiagnose(Principal principal) {
+        try {
+            return AlarmAuthorizer.super.mayDiagnose(principal);
+        } catch (FailureException away) {
+            if (isLocalAdministrator(principal)) {
+                return true;
+            }
+            throw away;
+        }
+    }
+
+    private static boolean isLocalAdministrator(Principal principal) {
+        return principal.hasAccount()
+                && principal.source().is(Source.Trait.INTERACTIVE)
+                && principal.groups().contains("administrator");
     }
 
     private InForce present() {

@@ -176,13 +176,14 @@ public final class AdmissionChain {
         Source source = stops.isStop(candidate)
                 ? Source.STOP
                 : candidate.pending().command().source();
-        var write = new Write(candidate, source, system, now, targets);
+        var write = new Write(candidate, source, system, now, targets, List.of());
         List<RecordChange> records = new ArrayList<>(write.command().records());
         candidate.parts().forEach((_, part) -> part.rendered().ifPresent(output -> records.addAll(output.records())));
         List<Objection> objections = new ArrayList<>();
         for (AdmissionCheck check : checks) {
             switch (source.mustPass(check.place()) ? ask(check, write) : Verdict.ALLOW) {
                 case Verdict.Allow(List<RecordChange> more) -> records.addAll(more);
+                case Verdict.Refer(List<Write.Approval> approvals) -> write = write.needing(approvals);
                 case Verdict.Deny(FailureException refusal) ->
                     objections.add(new Objection.Denial(check.place(), refusal));
                 case Verdict.Divert(Diversion diversion) ->

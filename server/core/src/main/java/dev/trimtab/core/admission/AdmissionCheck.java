@@ -25,7 +25,7 @@ public interface AdmissionCheck {
     Check place();
 
     /**
-     * Called on a builder's thread while other commands wait, so it must be quick. It may be called several times for one command, and
+     * Called on a builder's thread while other commands wait, so it must be quick, or call {@link Write#letOthersPass}. It may be called several times for one command, and
      * changes nothing.
      *
      * @throws FailureException as a short way to deny; {@link RecordChangedException} to be asked again when the commands before it are

@@ -21,6 +21,9 @@ public sealed interface Verdict {
 
     record Divert(Diversion diversion) implements Verdict {}
 
+    /** Leaves the change to {@link dev.trimtab.core.authz.Check#APPROVAL}, which asks for these approvals beside its own. */
+    record Refer(List<Write.Approval> approvals) implements Verdict {}
+
     /** Denies a change of {@code system} that has violations, and allows one without. */
     static Verdict ofSettings(List<Violation> violations) {
         return violations.isEmpty()

@@ -1,5 +1,6 @@
 package dev.trimtab.core.admission;
 
+import java.util.stream.Stream;
 import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.candidate.Candidate;
 import dev.trimtab.core.command.Command;
@@ -29,9 +30,36 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
  * A valid command, as the checks see it.
  *
  * @param system the configuration of {@code system} that it was built on; null while that is empty
+ * @param approvals those that earlier checks have asked for
  */
 public record Write(
-        Candidate candidate, Source source, @Nullable NormalizedNode system, Instant time, Targets targets) {
+        Candidate candidate,
+        Source source,
+        @Nullable NormalizedNode system,
+        Instant time,
+        Targets targets,
+        List<Approval> approvals) {
+    /** Bound by the builder's thread; see {@link #letOthersPass}. */
+    public static final ScopedValue<Runnable> LETS_OTHERS_PASS = ScopedValue.newInstance();
+
+    /** A member of one of the groups has to approve the change of a target. */
+    public record Approval(TargetId target, String rule, Set<String> groups) {}
+
+    Write needing(List<Approval> more) {
+        return new Write(
+                candidate,
+                source,
+                system,
+                time,
+                targets,
+                Stream.concat(approvals.stream(), more.stream()).toList());
+    }
+
+    /** A check calls this before it waits for another program. From then on, only the commands for the same targets wait (ADR 16). */
+    public void letOthersPass() {
+        LETS_OTHERS_PASS.orElse(() -> {}).run();
+    }
+
     /** A target's model before and after; empty where the target does not exist. */
     public record ModelChange(Optional<ModelId> before, Optional<ModelId> after) {}
 

@@ -29,6 +29,11 @@ public interface Authorizer {
         return false;
     }
 
+    /** Whether a principal may have the server check itself. */
+    default boolean mayDiagnose(Principal principal) {
+        return decide(principal, Action.ADMIN, TargetId.SYSTEM).allows(Path.ROOT);
+    }
+
     /** Decides an action with the rights that others imply: whoever may write may propose. */
     default PolicyDecision effective(Principal principal, Action action, TargetId target) {
         PolicyDecision own = decide(principal, action, target);

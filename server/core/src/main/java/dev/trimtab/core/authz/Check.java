@@ -25,6 +25,8 @@ public enum Check {
     LOCK,
     /** Neither a service nor Git owns the values; or it diverts to a branch. Git may change its own. */
     OWNERSHIP,
+    /** The team's own rules in Open Policy Agent allow the change. They may ask for an approval. */
+    POLICY,
     /** No rule wants a second person; or it diverts to reviewers. */
     APPROVAL,
     /** The request allows the destructive effects of the change. Only a change that no other check stops is asked about. */

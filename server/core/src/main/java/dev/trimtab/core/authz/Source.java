@@ -131,8 +131,9 @@ public enum Source {
         return traits.contains(trait);
     }
 
+    /** Whatever skips the approvals skips the policy too. */
     public boolean mustPass(Check check) {
-        return !exemptions.contains(check);
+        return !exemptions.contains(check == Check.POLICY ? Check.APPROVAL : check);
     }
 
     /** The source of an undo that a client or a workflow asks for. */

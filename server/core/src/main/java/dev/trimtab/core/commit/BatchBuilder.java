@@ -1,5 +1,6 @@
 package dev.trimtab.core.commit;
 
+import dev.trimtab.core.admission.Write;
 import dev.trimtab.core.candidate.PendingCommand;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -60,7 +61,8 @@ final class BatchBuilder {
     Future<?> add(Collection<PendingCommand> more, ExecutorService threads) {
         expect(more);
         try {
-            return threads.submit(this::run); // without the lock, which that thread needs first
+            return threads.submit( // without the lock, which that thread needs first
+                    () -> ScopedValue.where(Write.LETS_OTHERS_PASS, this::leaveAside).run(this::run));
         } catch (OutOfMemoryError e) {
             dropExpected();
             throw e;
@@ -110,6 +112,12 @@ final class BatchBuilder {
         begun = System.nanoTime();
         present = commands.remove();
         return present;
+    }
+
+    /** The present command is about to wait. */
+    private synchronized void leaveAside() {
+        over = true;
+        notifyAll();
     }
 
     /** A batch ends at its size limit, after a change of {@code system}, and before a repeated request. */

@@ -37,7 +37,7 @@ record ApprovalCheck(
     @Override
     public Verdict check(Write write) {
         List<ApprovalRule> rules = section.in(write.system());
-        if (rules.isEmpty() || !isNear(write.named(), rules)) {
+        if (write.approvals().isEmpty() && (rules.isEmpty() || !isNear(write.named(), rules))) {
             return Verdict.ALLOW;
         }
         Difference difference = Difference.of(write, authorizer);
@@ -48,6 +48,14 @@ record ApprovalCheck(
                 needed.put(rule.name(), rule.groups());
                 concerned.computeIfAbsent(target, _ -> new TreeSet<>()).add(rule.name());
             });
+        }
+        for (Write.Approval asked : write.approvals()) {
+            // Groups are never merged under one name, since a member of any of them would do.
+            String name = needed.getOrDefault(asked.rule(), asked.groups()).equals(asked.groups())
+                    ? asked.rule()
+                    : asked.rule() + " " + new TreeSet<>(asked.groups());
+            needed.put(name, asked.groups());
+            concerned.computeIfAbsent(asked.target(), _ -> new TreeSet<>()).add(name);
         }
         return needed.isEmpty()
                 ? Verdict.ALLOW

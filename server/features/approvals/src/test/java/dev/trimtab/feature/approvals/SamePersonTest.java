@@ -1,5 +1,7 @@
 package dev.trimtab.feature.approvals;
 
+import java.util.Optional;
+import dev.trimtab.feature.approvals.policy.AdmissionPolicy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -37,7 +39,7 @@ final class SamePersonTest {
                 List.of(platform -> new ApprovalsFeature(
                         platform.kernel(),
                         platform.changeRequests(),
-                        platform.base().identities().people())));
+                        platform.base().identities().people(), new AdmissionPolicy(platform.kernel().targets(), Optional.empty()))));
         server.put(
                 "/system/v1.0.x/system/system/approvals/rule/all", "{'target':['probe'],'approver-group':['writers']}");
         requests = server.platform.changeRequests();
