@@ -5,7 +5,7 @@ import json
 from collections.abc import Sequence
 from typing import Any
 
-from trimtab.adapter._entries import Entries, as_json, invoke, keywords
+from trimtab.adapter._entries import Entries, Entry, as_json, invoke, keywords
 from trimtab.adapter._failures import failure
 
 METHODS = ("Read", "Write", "Delete", "ReadOne", "Normalize", "Order", "Act")
@@ -33,13 +33,16 @@ def describe(lists: Sequence[Entries], interval: int) -> dict[str, Any]:
 
 def carry(lists: Sequence[Entries], method: str, call: Any) -> dict[str, Any]:
     """Never raises: every exception, even that of `sys.exit`, becomes a failure in the answer."""
+    outputs: Entry = {}
     try:
-        return _answer(lists, method, call)
+        outputs = json.loads(call.outputs or "{}")
+        answer = _answer(lists, method, call, outputs)
     except BaseException as error:
-        return failure(error, is_read=method in ("Read", "ReadOne"))
+        answer = failure(error, is_read=method in ("Read", "ReadOne"))
+    return {**answer, "outputs": json.dumps(as_json(outputs))} if outputs or call.outputs else answer
 
 
-def _answer(lists: Sequence[Entries], method: str, call: Any) -> dict[str, Any]:
+def _answer(lists: Sequence[Entries], method: str, call: Any, outputs: Entry) -> dict[str, Any]:
     def plain(name: str) -> str:
         """The functions see the names of the adapter's own modules without a prefix."""
         module, _, rest = name.partition(":")
@@ -57,9 +60,9 @@ def _answer(lists: Sequence[Entries], method: str, call: Any) -> dict[str, Any]:
         case "Read", _:
             found = run(entries.read)
         case "Write", [entry]:
-            run(entries.write, entry)
+            run(entries.write, entry, outputs=outputs)
         case "Delete", [entry]:
-            run(entries.delete, entry)
+            run(entries.delete, entry, outputs=outputs)
         case "ReadOne", [keys] if entries.read_one:
             found = [] if (entry := run(entries.read_one, keys)) is None else [entry]
         case "Normalize", given if entries.normalize:
@@ -67,7 +70,8 @@ def _answer(lists: Sequence[Entries], method: str, call: Any) -> dict[str, Any]:
         case "Order", given if entries.order:
             run(entries.order, given)
         case "Act", [entry] if call.action in entries.actions:
-            output = run(entries.actions[call.action], entry, parse(call.input or "{}"), caller=call.caller)
+            given = parse(call.input or "{}")
+            output = run(entries.actions[call.action], entry, given, caller=call.caller, outputs=outputs)
             return {"output": "" if output is None else json.dumps(as_json(output))}
         case _:
             raise LookupError(f"the adapter has no function for this call of {method} at {call.list}")

@@ -20,6 +20,7 @@ class Entries:
 
     A function that has a further parameter `target`, `parent` or `parents` gets it by keyword, and an action also
     `caller`. `parents` has the keys of each entry above a nested list, the outermost first, and `parent` is the last.
+    `write`, `delete` and an action can have `outputs`, a dict of secrets that the server keeps for the entry.
 
     path: the list, with its module and without keys, such as "/motd:message" or "/dns:zone/record".
     key: the name of the list's key, or the names of several.
@@ -54,7 +55,7 @@ class Entries:
         return self.path[1:].partition(":")[0]
 
 
-def invoke(function: Callable[..., Any], *arguments: Any, target: str, parents: list[Entry], **more: str) -> Any:
+def invoke(function: Callable[..., Any], *arguments: Any, target: str, parents: list[Entry], **more: Any) -> Any:
     """Calls a function with its arguments, and with those keywords for which it has a parameter."""
     offered = {"target": target, "parents": parents, **({"parent": parents[-1]} if parents else {}), **more}
     names = keywords(function, len(arguments))

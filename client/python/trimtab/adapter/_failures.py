@@ -13,7 +13,7 @@ BUSY_SECONDS_MAX = 3600
 
 
 class RefusedError(Exception):
-    """The system does not take this entry. Users see the text at the entry, and the other entries go on."""
+    """The system does not take this entry. Everybody who may read the entry sees the text, so name no values of others."""
 
 
 class BusyError(Exception):
@@ -35,8 +35,9 @@ def failure(error: BaseException, is_read: bool) -> dict[str, Any]:
     is_outage = isinstance(error, ConnectionError | TimeoutError | subprocess.TimeoutExpired | URLError)
     if is_outage and not isinstance(error, HTTPError):
         return {"outage": reason(error)}
-    if not isinstance(error, RefusedError):
-        log.error("a function of the adapter has failed", exc_info=error)
+    if isinstance(error, RefusedError):
+        return {"refusal": reason(error), "is_worded": True}
+    log.error("a function of the adapter has failed", exc_info=error)
     return {"refusal": reason(error)}
 
 

@@ -17,9 +17,9 @@ _MESSAGES = {
     "Description": "1:name:string 2:lists:EntryList* 3:interval_seconds:uint32 4:per_target:bool 5:has_ledgers:bool",
     "EntryList": "1:path:string 2:restorable:bool 3:reads_one:bool 4:normalizes:bool 5:orders:bool 6:actions:string*",
     "Call": "1:target:string 2:list:string 3:parents:string* 4:entries:string* 5:action:string 6:input:string"
-    " 7:caller:string",
+    " 7:caller:string 8:outputs:string",
     "Answer": "1:entries:string* 2:output:string 3:refusal:string 4:outage:string 5:busy:string"
-    " 6:retry_after_seconds:uint32",
+    " 6:retry_after_seconds:uint32 7:is_worded:bool 8:outputs:string",
     "HandOverRequest": "1:target:string 2:is_stored:bool",
     "Ledger": "1:records:LedgerRecord*",
     "LedgerRecord": "1:path:string 2:sent:string 3:is_sure:bool 4:original:string",

@@ -60,11 +60,14 @@ class _System:
     def __init__(self, entries: Entries, secrets: Collection[str], parents: list[Entry]) -> None:
         self.entries, self.secrets, self.parents = entries, secrets, parents
         self.keys = [entries.key] if isinstance(entries.key, str) else list(entries.key)
+        self.outputs: dict[object, Entry] = {}
 
     def call(self, name: str, *arguments: Entry) -> Any:
         try:
             function = getattr(self.entries, name)
-            return invoke(function, *copy.deepcopy(arguments), target="contract", parents=self.parents)
+            is_change = name in ("write", "delete")
+            more = {"outputs": self.outputs.setdefault(self.key(arguments[0]), {})} if is_change else {}
+            return invoke(function, *copy.deepcopy(arguments), target="contract", parents=self.parents, **more)
         except Exception as error:
             raise AssertionError(f"`{name}` fails: {reason(error)}") from error
 

@@ -1074,7 +1074,7 @@ components:
           type: array
           description: For each difference, the backend's value (`before`) and the configured value (`after`).
           items: {$ref: '#/components/schemas/ApiEdit'}
-        more: {type: boolean, description: Whether there are more than are listed.}
+        more: {type: boolean, description: 'Whether there are more than are listed, beyond the limit or at paths that the caller may not read.'}
         changed-by:
           title: DriftAuthors
           type: object

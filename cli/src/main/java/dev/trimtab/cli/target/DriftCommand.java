@@ -290,6 +290,10 @@ public final class DriftCommand {
         drift.backendsOrEmpty().stream()
                 .filter(one -> one.known() && one.reason() != null)
                 .forEach(one -> lines.add("{}", one.reason()));
+        if (drift.edits().isEmpty() && drift.moreOr(false)) {
+            return lines.add("compared at {}: the target has drifted at paths that you may not read", drift.checked())
+                    .toList();
+        }
         if (drift.edits().isEmpty()) {
             return lines.addIf(
                             isAll,

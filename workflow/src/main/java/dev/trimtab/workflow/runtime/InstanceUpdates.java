@@ -1,12 +1,13 @@
 package dev.trimtab.workflow.runtime;
 
+import java.util.Optional;
+import java.util.function.Function;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -18,7 +19,7 @@ public final class InstanceUpdates {
 
     private final Instances instances;
     private final LongSupplier changes;
-    private final Supplier<Predicate<Instance>> visible;
+    private final Supplier<Function<Instance, Optional<Instance>>> visible;
     /** Those that have not ended, as far as the principal knows. */
     private final Set<String> told = new HashSet<>();
 
@@ -35,7 +36,7 @@ public final class InstanceUpdates {
     }
 
     /** @param changes grows with each change of an instance */
-    InstanceUpdates(Instances instances, LongSupplier changes, Supplier<Predicate<Instance>> visible) {
+    InstanceUpdates(Instances instances, LongSupplier changes, Supplier<Function<Instance, Optional<Instance>>> visible) {
         this.instances = instances;
         this.changes = changes;
         this.visible = visible;
@@ -55,7 +56,7 @@ public final class InstanceUpdates {
     }
 
     private void look(List<News> news) {
-        Predicate<Instance> isVisible = visible.get();
+        Function<Instance, Optional<Instance>> shown = visible.get();
         boolean isFirst = newest < 0;
         Set<String> gone = new HashSet<>(told);
         long last = newest;
@@ -64,10 +65,10 @@ public final class InstanceUpdates {
             newest = Math.max(newest, kept.record().version());
             if (kept.record().version() <= last) {
                 gone.remove(instance.id());
-            } else if (isVisible.test(instance)) {
+            } else if (shown.apply(instance).orElse(null) instanceof Instance seen) {
                 gone.remove(instance.id());
                 if (!isFirst || instance.ended() == null) {
-                    news.add(new News.Changed(instance));
+                    news.add(new News.Changed(seen));
                 }
                 if (instance.ended() == null) {
                     told.add(instance.id());

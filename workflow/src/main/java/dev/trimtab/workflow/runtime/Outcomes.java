@@ -1,5 +1,6 @@
 package dev.trimtab.workflow.runtime;
 
+import dev.trimtab.core.authz.BackendText;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.TargetChange;
@@ -95,7 +96,7 @@ final class Outcomes {
                         .find(reader, Action.READ, answer.target())
                         .filter(VisibleTarget::isWhole)
                         .isEmpty();
-        return isHidden ? "the reason is shown to those who may read all of the target" : answer.message();
+        return isHidden ? BackendText.HIDDEN : answer.message();
     }
 
     private static List<TargetResult> answers(CommittedTransaction transaction, WorkflowServices parts) {

@@ -1,5 +1,6 @@
 package dev.trimtab.workflow.runtime;
 
+import java.util.function.Function;
 import dev.trimtab.core.admission.Control;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
@@ -32,6 +33,14 @@ record WorkflowAccess(WorkflowServices parts, Definitions definitions, Authorize
                 || instance.approval()
                         .filter(one -> principal.groups().contains(one.group()))
                         .isPresent();
+    }
+
+    /** As {@link #visibleTo}, and also gives the instances that the principal's own change has started, without their data. */
+    Function<Instance, Optional<Instance>> shownTo(Principal principal) {
+        Predicate<Instance> isVisible = visibleTo(principal);
+        return instance -> isVisible.test(instance)
+                ? Optional.of(instance)
+                : Optional.of(instance).filter(one -> one.cause().isRequestOf(principal)).map(RequestersView::of);
     }
 
     private boolean maySeeInstances(Principal principal, Workflow.Id id) {

@@ -110,7 +110,7 @@ public final class Workflows implements AutoCloseable {
 
     /** The check that keeps a migration from taking away the paths of an enabled workflow. */
     public AdmissionCheck paths() {
-        return new WorkflowPaths(definitions);
+        return new WorkflowPaths(definitions, instances);
     }
 
     public InstanceStarter starter() {
@@ -193,6 +193,21 @@ public final class Workflows implements AutoCloseable {
                 .toList();
     }
 
+    /** The same for people to read, with the instances that the principal's own changes have started. */
+    public List<Instance> shown(Principal principal, Predicate<Instance> wanted) {
+        return everyInstance()
+                .filter(wanted)
+                .map(access.shownTo(principal))
+                .flatMap(Optional::stream)
+                .sorted(Comparator.comparing(Instance::started).reversed())
+                .toList();
+    }
+
+    /** One of those; fails with {@code NotFound} for any other. */
+    public Instance show(Principal principal, String id) {
+        return anyInstance(id).flatMap(access.shownTo(principal)).orElseThrow(() -> notFound(id));
+    }
+
     /** The instances that have not ended, whoever may see them. For metrics and alarms. */
     public List<Instance> unfinished() {
         return everyInstance().filter(instance -> instance.ended() == null).toList();
@@ -205,7 +220,7 @@ public final class Workflows implements AutoCloseable {
 
     /** Follows the instances that {@code principal} may see. */
     public InstanceUpdates news(Principal principal) {
-        return new InstanceUpdates(instances, runner::turns, () -> access.visibleTo(principal));
+        return new InstanceUpdates(instances, runner::turns, () -> access.shownTo(principal));
     }
 
     static FailureException notFound(String id) {

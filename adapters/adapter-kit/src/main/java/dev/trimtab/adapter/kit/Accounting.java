@@ -70,6 +70,9 @@ final class Accounting {
         if (!remark.message().isEmpty()) {
             entry.put("message", remark.message().replaceAll("\\p{C}", " "));
         }
+        if (remark.isAboutNode()) {
+            entry.put("about-node", true);
+        }
         if (remark.awaitsAttach()) {
             entry.put("awaits-attach", true);
         }

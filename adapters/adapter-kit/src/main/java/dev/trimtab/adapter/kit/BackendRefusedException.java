@@ -13,6 +13,7 @@ public final class BackendRefusedException extends BackendException {
     private final boolean isRepeated;
     private final transient Map<Path, String> reasons;
     private final Cause code;
+    private boolean isWorded;
 
     /** What is refused, for programs. */
     public enum Cause {
@@ -62,6 +63,21 @@ public final class BackendRefusedException extends BackendException {
                         + (all.size() > named ? "; and " + (all.size() - named) + " more" : ""),
                 false,
                 Map.copyOf(reasons));
+    }
+
+    /**
+     * Refuses one entry of an adapter for entries, with a reason that everybody who may read the entry sees. So the reason must name no
+     * values of others, as a system's own words may do.
+     */
+    public static BackendRefusedException worded(String reason) {
+        var refusal = new BackendRefusedException(reason);
+        refusal.isWorded = true;
+        return refusal;
+    }
+
+    /** Whether it was made by {@link #worded}. */
+    public boolean isWorded() {
+        return isWorded;
     }
 
     /** See {@link #ofNodes}; empty if the whole change is refused. */

@@ -1,5 +1,7 @@
 package dev.trimtab.adapter.kit;
 
+import dev.trimtab.model.Path;
+import java.util.List;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +14,7 @@ public final class BackendUnavailableException extends BackendException {
     private boolean isAnother;
     private boolean isUnread;
     private @Nullable Duration retryAfter;
+    private transient List<Path> nodes = List.of();
 
     /** The system answered that it cannot do it now. If it keeps doing so, it counts as unreachable. */
     public BackendUnavailableException(String reason) {
@@ -28,6 +31,18 @@ public final class BackendUnavailableException extends BackendException {
         var unfinished = new BackendUnavailableException(progress);
         unfinished.isUnfinished = true;
         return unfinished;
+    }
+
+    /** As {@link #unfinished(String)}, if the system has all of the configuration but some nodes. */
+    public static BackendUnavailableException unfinished(String progress, List<Path> nodes) {
+        BackendUnavailableException unfinished = unfinished(progress);
+        unfinished.nodes = List.copyOf(nodes);
+        return unfinished;
+    }
+
+    /** The only nodes that are not in effect at the system; empty if that is not known. */
+    public List<Path> nodes() {
+        return nodes;
     }
 
     /** The system asks to try later, as with the HTTP status 429. */

@@ -13,6 +13,7 @@ import java.util.Locale;
  * @param awaitsAttach whether it takes effect by itself when a device attaches again
  * @param message the system's own words for a refusal, or empty. Only people who may read all of the target see them
  * @param isReadBack whether a read after the write has shown another value. The change that has written the node then differs
+ * @param isAboutNode whether the adapter has worded the message for this node. Whoever may read the node then sees it
  */
 public record Remark(
         Path path,
@@ -21,7 +22,8 @@ public record Remark(
         String enforced,
         boolean awaitsAttach,
         String message,
-        boolean isReadBack) {
+        boolean isReadBack,
+        boolean isAboutNode) {
     private static final int MESSAGE_MAX = 300;
 
     /** What became of the node. */
@@ -45,6 +47,16 @@ public record Remark(
     /** A refusal with the system's own words. */
     public static Remark refused(Path path, String reason, String message) {
         return new Remark(path, Status.REFUSED, reason, "", false, Ascii.truncate(message, MESSAGE_MAX, "..."));
+    }
+
+    /** A remark whose message, if it has one, is in the system's own words. */
+    public Remark(Path path, Status status, String reason, String enforced, boolean awaitsAttach, String message, boolean isReadBack) {
+        this(path, status, reason, enforced, awaitsAttach, message, isReadBack, false);
+    }
+
+    /** Returns this remark with a message that names no values but those of its node. */
+    public Remark worded(String words) {
+        return new Remark(path, status, reason, enforced, awaitsAttach, Ascii.truncate(words, MESSAGE_MAX, "..."), isReadBack, true);
     }
 
     /** A remark that does not come from a read after a write. */

@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.kit;
 
+import dev.trimtab.model.Path;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -31,6 +32,7 @@ public final class SystemsHealth {
     private static final int REASON_CHARACTERS_MAX = 1024;
     private static final int LEFT_BEHIND_MAX = 100;
     private static final int ALARMS_MAX = 100;
+    private static final int NODES_MAX = 100;
 
     /** A system that has failed for this long is unreachable, whatever it answers. */
     private static final Duration FAILING_MAX = Duration.ofSeconds(10);
@@ -49,13 +51,19 @@ public final class SystemsHealth {
      * @param reason empty for a system in sync
      * @param refusal what the system said to the last change, if it refused that; counts until it accepts one
      * @param failingSince the first of the failures in a row; null after any other outcome
+     * @param about the only nodes that a waiting system lacks; empty if that is not known
      */
     private record Health(
             SystemStatus status,
             String reason,
             Instant since,
             @Nullable BackendRefusedException refusal,
-            @Nullable Instant failingSince) {}
+            @Nullable Instant failingSince,
+            List<Path> about) {
+        Health about(List<Path> nodes) {
+            return new Health(status, reason, since, refusal, failingSince, nodes.size() > NODES_MAX ? List.of() : nodes);
+        }
+    }
 
     /**
      * Knows of no system yet.
@@ -264,6 +272,7 @@ public final class SystemsHealth {
                 answering.getOrDefault(system, List.of()).forEach(owner -> entry.put("other-target", owner.value()));
             }
             entry.put("address", system.toString());
+            health.about.forEach(node -> entry.withArrayProperty("about").add(node.toString()));
             leftBehind
                     .getOrDefault(target, Map.of())
                     .getOrDefault(system, List.of())
@@ -286,7 +295,8 @@ public final class SystemsHealth {
             return health(before, accepted, unverifiable.orElse(""), refusal, null);
         }
         if (!(failure instanceof BackendUnavailableException unavailable) || unavailable.isUnfinished()) {
-            return health(before, SystemStatus.after(failure), failure.reason(), refusal, null);
+            return health(before, SystemStatus.after(failure), failure.reason(), refusal, null)
+                    .about(failure instanceof BackendUnavailableException waiting ? waiting.nodes() : List.of());
         }
         Instant now = clock.instant();
         Instant first = before == null || before.failingSince == null ? now : before.failingSince;
@@ -315,7 +325,7 @@ public final class SystemsHealth {
         Instant since = before != null && before.status == status
                 ? before.since
                 : clock.instant().truncatedTo(ChronoUnit.MILLIS);
-        return new Health(status, shortened(reason), since, refusal, failingSince);
+        return new Health(status, shortened(reason), since, refusal, failingSince, List.of());
     }
 
     /** @param news gets what was known of the system, null for nothing, and gives what is known now */

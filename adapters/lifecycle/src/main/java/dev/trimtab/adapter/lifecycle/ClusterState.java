@@ -1,5 +1,7 @@
 package dev.trimtab.adapter.lifecycle;
 
+import java.util.stream.Stream;
+import dev.trimtab.model.Path;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.BackendException;
@@ -126,7 +128,18 @@ final class ClusterState {
         }
         return observation.releases().getOrDefault(worst, status).isRetried()
                 ? new BackendUnavailableException(reason)
-                : BackendUnavailableException.unfinished(reason);
+                : BackendUnavailableException.unfinished(reason, unready(plan));
+    }
+
+    /** The cluster's entry, and those of its deployments that have a release which is not ready. */
+    private List<Path> unready(ClusterPlan plan) {
+        return Stream.concat(
+                        Stream.of(Planner.path("cluster", cluster)),
+                        plan.deployments().stream()
+                                .filter(one -> one.releases().stream()
+                                        .anyMatch(release -> status(release).health() != Health.READY))
+                                .map(one -> Planner.path("deployment", one.name())))
+                .toList();
     }
 
     private @Nullable ReleaseSpec worst(List<ReleaseSpec> releases) {

@@ -556,6 +556,7 @@ final class SdCoreClient implements SystemClient {
     public JsonNode report(URI core) {
         return subscribers.report(core, report -> {
             keys().annotate(core, report);
+            Enterprises.annotate(attached().context(), core, report);
             attached().sessions().annotate(core, report);
         });
     }

@@ -145,8 +145,8 @@ public final class SdCoreTranslation implements Translation {
     }
 
     @Override
-    public ObjectNode state(ConfigNode configuration, Map<URI, JsonNode> reports) {
-        return SiteStates.of(configuration, reports);
+    public ObjectNode state(TargetId target, ConfigNode configuration, Map<URI, JsonNode> reports) {
+        return SiteStates.of(target, configuration, reports);
     }
 
     /** The nodes that objects at a core are made from for one slice. */

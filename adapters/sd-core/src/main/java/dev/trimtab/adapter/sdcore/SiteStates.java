@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.sdcore;
 
+import dev.trimtab.model.TargetId;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -25,6 +26,7 @@ import java.util.stream.Collectors;
 final class SiteStates {
     private static final String SITES = "onf-site:site";
 
+    private final TargetId target;
     private final Map<URI, JsonNode> reports;
 
     /** Who has a device somewhere in the enterprise, or a card that is not active. */
@@ -37,14 +39,15 @@ final class SiteStates {
     /** The IMSIs that only cards without service have. */
     private final Set<String> barred;
 
-    private SiteStates(Map<URI, JsonNode> reports, Set<String> barred) {
+    private SiteStates(TargetId target, Map<URI, JsonNode> reports, Set<String> barred) {
+        this.target = target;
         this.reports = reports;
         this.barred = barred;
     }
 
     /** @param reports what each core knows, as {@link Subscribers} has it */
-    static ObjectNode of(ConfigNode configuration, Map<URI, JsonNode> reports) {
-        var states = new SiteStates(reports, SimCards.barred(configuration));
+    static ObjectNode of(TargetId target, ConfigNode configuration, Map<URI, JsonNode> reports) {
+        var states = new SiteStates(target, reports, SimCards.barred(configuration));
         List<ConfigNode> sites = configuration.list(SITES, "site-id");
         for (ConfigNode site : sites) {
             states.owned.addAll(Origins.imsis(site).values());
@@ -83,6 +86,7 @@ final class SiteStates {
             if (Subscribers.isImsi(imsi)
                     && !owned.contains(imsi)
                     && !subscriber.has(Subscribers.CONFIGURED)
+                    && Enterprises.mayBeListed(subscriber, target)
                     && (fits || (isAlone && isForeign(imsi)))) {
                 copy(subscriber, unknown.addObject().put("imsi", imsi), "first-seen", "connected");
             }
@@ -152,6 +156,7 @@ final class SiteStates {
                         .filter(one -> isRegistered(one.getValue())
                                 && !one.getValue().path(Subscribers.SERVED).asBoolean()
                                 && !one.getValue().path(Subscribers.CONFIGURED).asBoolean())
+                        .filter(one -> Enterprises.wasOf(one.getValue(), target) || Enterprises.mayBeListed(one.getValue(), target))
                         .filter(one -> !carded.contains(one.getKey())
                                 && format.filter(own -> own.fits(one.getKey())).isPresent())
                         .count());

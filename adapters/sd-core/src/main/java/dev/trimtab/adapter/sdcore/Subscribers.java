@@ -171,6 +171,7 @@ final class Subscribers {
                 REMEMBERED,
                 () -> before.findValuesAsText("last-connected").stream().map(Instant::parse));
         before.forEachEntry((imsi, was) -> remember(now, imsi, was, registered, limit));
+        now.forEachEntry((imsi, subscriber) -> Enterprises.keep(before.path(imsi), (ObjectNode) subscriber));
         ObjectNode others = entry(now, OTHERS);
         if (!registered.problem().isEmpty() || !listing.isTold()) {
             others.put(REASON, registered.problem());

@@ -1,5 +1,6 @@
 package dev.trimtab.access.policy;
 
+import dev.trimtab.core.authz.BackendText;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
@@ -21,8 +22,24 @@ public record AlarmRights(Authorizer authorizer, Principal principal) {
     /** {@code /system/alarms/LIST/ENTRY}. */
     private static final int ENTRY_DEPTH = 4;
 
-    /** The types whose text may quote any value of the target. */
-    private static final Set<String> QUOTING = Set.of("backend-refused", "value-overwritten");
+    /** The types whose texts are known to have only the server's own words, and no values. Every other text may quote a backend. */
+    private static final Set<String> OWN_WORDS = Set.of(
+            "awaits-attach",
+            "backend-behind",
+            "device-disconnected",
+            "lost-card-has-service",
+            "memory-low",
+            "neighbour-lost",
+            "not-in-effect",
+            "objects-left-behind",
+            "pool-nearly-full",
+            "probe-failing",
+            "probe-silent",
+            "session-not-ended",
+            "session-not-known",
+            "site-lost",
+            "undo-failed",
+            "user-plane-down");
 
     private static final List<Set<String>> WAY = List.of(
             Set.of("system"),
@@ -40,10 +57,13 @@ public record AlarmRights(Authorizer authorizer, Principal principal) {
         return resource.target().equals(TargetId.SYSTEM) ? access == Access.ALL : access != Access.NONE;
     }
 
-    /** Whether the text of a visible alarm is. A backend's own words are for those who may read all of its target, as in the history. */
+    /** Whether the text of a visible alarm is. The text is about the alarm's resource. */
     public boolean mayReadText(AlarmId alarm) {
-        return !QUOTING.contains(alarm.type())
-                || authorizer.decide(principal, Action.READ, alarm.target()).allows(Path.ROOT);
+        return OWN_WORDS.contains(alarm.type())
+                || alarm.target().equals(TargetId.SYSTEM)
+                || BackendText.isFor(
+                        authorizer.decide(principal, Action.READ, alarm.target()),
+                        alarm.resource().path());
     }
 
     /** Whether its alarms may be acknowledged, closed and shelved. */

@@ -49,6 +49,7 @@ public final class Features implements FeaturePorts, AutoCloseable {
                     platform.ownership().check(),
                     platform.workflows().check(),
                     platform.workflows().paths(),
+                    new RecentWriters(platform.history(), platform.kernel().clock()),
                     new TargetRoles(base.store(), base.targets()),
                     platform.changeRequests().proposals()));
             checks.addAll(gather(Feature::checks));

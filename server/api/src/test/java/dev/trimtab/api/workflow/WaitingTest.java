@@ -104,7 +104,8 @@ final class WaitingTest {
                 "",
                 isSkipped ? Skipped.before(later.revision(), List.of()) : Skipped.NONE,
                 0,
-                false)));
+                false,
+                List.of())));
 
         assertThat(end(id, State.Status.COMPLETED).data().path("outcome").asText())
                 .isEqualTo(isSkipped ? "superseded" : "applied");

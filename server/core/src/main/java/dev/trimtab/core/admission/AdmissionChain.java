@@ -1,5 +1,8 @@
 package dev.trimtab.core.admission;
 
+import dev.trimtab.core.command.MistakesException;
+import dev.trimtab.core.command.Mistake;
+import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.Source;
@@ -154,6 +157,25 @@ public final class AdmissionChain {
     public List<String> effectsOfUnmarking(List<TargetId> some) {
         return checks.stream()
                 .flatMap(check -> check.effectsOfUnmarking(some).stream())
+                .toList();
+    }
+
+    /** As {@link AdmissionCheck#disturbedBy}, for all checks. */
+    public List<String> disturbedBy(Principal reader, TargetId target, LoadedModel next) {
+        return targets.findLoaded(target).stream()
+                .flatMap(view -> checks.stream().flatMap(check -> check.disturbedBy(reader, view.snapshot(), next).stream()))
+                .map(text -> target + ": " + text)
+                .toList();
+    }
+
+    /** Returns the rules that a candidate's migrations would break. The candidate need not be valid. */
+    public List<Mistake> brokenRules(Candidate candidate, @Nullable NormalizedNode system, Instant now) {
+        var write = new Write(candidate, candidate.pending().command().source(), system, now, targets, List.of());
+        return checks.stream()
+                .filter(check -> check.place() == Check.RULE_PATHS && write.source().mustPass(check.place()))
+                .flatMap(check -> ask(check, write) instanceof Verdict.Deny(MistakesException refusal)
+                        ? refusal.mistakes().stream()
+                        : Stream.empty())
                 .toList();
     }
 

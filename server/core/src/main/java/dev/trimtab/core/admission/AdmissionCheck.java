@@ -1,5 +1,6 @@
 package dev.trimtab.core.admission;
 
+import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.DestructiveEffect;
@@ -48,6 +49,11 @@ public interface AdmissionCheck {
 
     /** Returns what else of the check's would stop working when these targets get another model. It is refused together with the rules. */
     default List<Violation> brokenBy(Write write, Set<TargetId> migrated) {
+        return List.of();
+    }
+
+    /** Returns what a migration of a target would disturb, although that does not refuse it: a sentence for each thing. */
+    default List<String> disturbedBy(Principal reader, TargetSnapshot target, LoadedModel next) {
         return List.of();
     }
 

@@ -98,14 +98,14 @@ record RulePathCheck(
                 .toList();
         List<Violation> violations = new ArrayList<>();
         for (Path path : dropped) {
-            if (next.stream().noneMatch(model -> has(model, path))) {
+            if (next.stream().noneMatch(model -> RulePaths.has(model, path))) {
                 write.targets().all().stream()
                         .filter(view -> !migrated.contains(view.snapshot().target())
                                 && rule.isFor()
                                         .test(
                                                 view.snapshot().target(),
                                                 view.model().id())
-                                && has(view.model(), path))
+                                && RulePaths.has(view.model(), path))
                         .findFirst()
                         .ifPresent(view -> violations.add(violation(
                                 rule,
@@ -123,8 +123,8 @@ record RulePathCheck(
     }
 
     private static List<Violation> violations(RulePaths rule, TargetId target, LoadedModel from, LoadedModel to) {
-        List<Path> lost = onlyIn(from, to, rule);
-        if (onlyIn(to, from, rule).size() >= lost.size()) {
+        List<Path> lost = RulePaths.onlyIn(from, to, rule.paths());
+        if (RulePaths.onlyIn(to, from, rule.paths()).size() >= lost.size()) {
             return List.of();
         }
         return lost.stream()
@@ -134,36 +134,5 @@ record RulePathCheck(
                         "names " + path + ", which target " + target + " would not have in " + to.id()
                                 + "; give it the paths of that version first, or in the same transaction"))
                 .toList();
-    }
-
-    private static List<Path> onlyIn(LoadedModel one, LoadedModel other, RulePaths rule) {
-        return rule.paths().stream()
-                .filter(path -> has(one, path) && !has(other, path))
-                .sorted(Comparator.comparing(Path::toString))
-                .toList();
-    }
-
-    private static boolean has(LoadedModel model, Path path) {
-        return has(model.root(), path.elements());
-    }
-
-    /** Names may have their module or not. A key that is gone, or no longer takes the value, matches nothing. */
-    private static boolean has(SchemaNode node, List<PathElement> path) {
-        if (path.isEmpty()) {
-            return true;
-        }
-        PathElement first = path.getFirst();
-        String name = first.name().substring(first.name().indexOf(':') + 1);
-        return Stream.concat(node.children().stream(), node.actions().stream().map(SchemaAction::input))
-                .filter(child -> child.name().equals(name))
-                .filter(child ->
-                        first.keys().entrySet().stream().allMatch(key -> takes(child, key.getKey(), key.getValue())))
-                .anyMatch(child -> has(child, path.subList(1, path.size())));
-    }
-
-    private static boolean takes(SchemaNode list, String name, String value) {
-        return list.keyNodes().stream()
-                .anyMatch(key -> key.name().equals(name)
-                        && (value.equals(PathElement.ANY) || key.type().takes(value)));
     }
 }

@@ -1,5 +1,13 @@
 package dev.trimtab.core.admission;
 
+import dev.trimtab.model.PathElement;
+import dev.trimtab.engine.schema.SchemaAction;
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.engine.schema.LoadedModel;
+import java.util.stream.Stream;
+import java.util.List;
+import java.util.Comparator;
+import java.util.Collection;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
@@ -37,5 +45,37 @@ public record RulePaths(String name, Path entry, Set<Path> paths, Use use, BiPre
 
     public boolean readsValues() {
         return use == Use.GUARDS_VALUES || use == Use.SHOWS;
+    }
+
+    /** Returns those of some paths that one model has, and another lacks. */
+    public static List<Path> onlyIn(LoadedModel one, LoadedModel other, Collection<Path> paths) {
+        return paths.stream()
+                .filter(path -> has(one, path) && !has(other, path))
+                .sorted(Comparator.comparing(Path::toString))
+                .toList();
+    }
+
+    static boolean has(LoadedModel model, Path path) {
+        return has(model.root(), path.elements());
+    }
+
+    /** Names may have their module or not. A key that is gone, or no longer takes the value, matches nothing. */
+    private static boolean has(SchemaNode node, List<PathElement> path) {
+        if (path.isEmpty()) {
+            return true;
+        }
+        PathElement first = path.getFirst();
+        String name = first.name().substring(first.name().indexOf(':') + 1);
+        return Stream.concat(node.children().stream(), node.actions().stream().map(SchemaAction::input))
+                .filter(child -> child.name().equals(name))
+                .filter(child ->
+                        first.keys().entrySet().stream().allMatch(key -> takes(child, key.getKey(), key.getValue())))
+                .anyMatch(child -> has(child, path.subList(1, path.size())));
+    }
+
+    private static boolean takes(SchemaNode list, String name, String value) {
+        return list.keyNodes().stream()
+                .anyMatch(key -> key.name().equals(name)
+                        && (value.equals(PathElement.ANY) || key.type().takes(value)));
     }
 }

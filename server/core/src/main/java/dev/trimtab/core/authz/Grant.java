@@ -1,5 +1,6 @@
 package dev.trimtab.core.authz;
 
+import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.core.authz.PathRule.Effect;
 import dev.trimtab.core.authz.PolicyDecision.Access;
 import dev.trimtab.engine.schema.CanonicalPaths;
@@ -36,6 +37,23 @@ public record Grant(String role, String through, List<PathRule> rules) {
 
     boolean allowsAnything() {
         return rules.stream().anyMatch(rule -> rule.effect() == Effect.ALLOW);
+    }
+
+    /** Whether it denies only nodes that a model lacks. */
+    boolean covers(LoadedModel model) {
+        return rules.stream().anyMatch(rule -> rule.effect() == Effect.ALLOW && rule.path().isRoot())
+                && rules.stream()
+                        .filter(rule -> rule.effect() == Effect.DENY)
+                        .noneMatch(rule -> mayName(model.root(), rule.path()));
+    }
+
+    private static boolean mayName(SchemaNode root, Path rule) {
+        if (rule.isRoot()) {
+            return true;
+        }
+        String first = rule.elements().getFirst().name();
+        return !first.matches("[A-Za-z_][\\w.-]*")
+                || root.children().stream().anyMatch(child -> child.name().equals(first));
     }
 
     boolean allowsEverything() {

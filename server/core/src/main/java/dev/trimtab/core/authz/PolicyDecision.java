@@ -34,6 +34,7 @@ public final class PolicyDecision {
 
     private final List<Grant> grants;
     private final boolean isEverything;
+    private final boolean coversModel;
 
     private final @Nullable Secrets secrets;
 
@@ -41,10 +42,11 @@ public final class PolicyDecision {
     private record Secrets(SchemaNode root, PolicyDecision revealed) {}
 
     private PolicyDecision(List<Grant> grants, boolean isEverything) {
-        this(grants, isEverything, null);
+        this(grants, isEverything, isEverything, null);
     }
 
-    private PolicyDecision(List<Grant> grants, boolean isEverything, @Nullable Secrets secrets) {
+    private PolicyDecision(List<Grant> grants, boolean isEverything, boolean coversModel, @Nullable Secrets secrets) {
+        this.coversModel = coversModel;
         this.secrets = secrets;
         this.grants = grants;
         this.isEverything = isEverything;
@@ -63,14 +65,21 @@ public final class PolicyDecision {
     public PolicyDecision withCanonicalKeys(LoadedModel model) {
         return isEverything
                 ? this
-                : of(grants.stream()
-                        .map(grant -> grant.withCanonicalKeys(model))
-                        .toList());
+                : new PolicyDecision(
+                        grants.stream().map(grant -> grant.withCanonicalKeys(model)).toList(),
+                        false,
+                        grants.stream().anyMatch(grant -> grant.covers(model)),
+                        null);
+    }
+
+    /** Whether all of the target's present model is allowed. The role {@code reader} denies nodes that most models lack. */
+    boolean coversModel() {
+        return coversModel;
     }
 
     /** The same for a reader, who has no access to a path with a secret key that is not revealed. The nodes above it keep theirs. */
     public PolicyDecision withoutSecretKeys(SchemaNode root, PolicyDecision revealed) {
-        return revealed.isEverything ? this : new PolicyDecision(grants, isEverything, new Secrets(root, revealed));
+        return revealed.isEverything ? this : new PolicyDecision(grants, isEverything, coversModel, new Secrets(root, revealed));
     }
 
     /** Whether a path has a secret key that the reader may not see. */

@@ -147,6 +147,11 @@ public final class CandidateBuilder {
                 models.told(notices).withBroken(broken));
     }
 
+    /** Whether the command gives a target another model, as far as it was built. */
+    public boolean migrates() {
+        return !targets.migrating().isEmpty();
+    }
+
     /** References between targets are checked last, on what all targets come to. */
     private void checkLinks() {
         written.forEach(links::checkWritten);

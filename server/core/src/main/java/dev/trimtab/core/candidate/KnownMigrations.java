@@ -1,5 +1,7 @@
 package dev.trimtab.core.candidate;
 
+import dev.trimtab.model.ValueSource;
+import java.util.stream.Stream;
 import dev.trimtab.core.port.plugin.Plugins;
 import dev.trimtab.core.target.ModelSettings;
 import dev.trimtab.core.target.Models;
@@ -14,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** The migrations that plugins bring, and those that models declare with {@code move}. Thread-safe. Source: ADR 218. */
+/** The migrations that plugins bring, and those that models declare with {@code move} and {@code fill}. Thread-safe. Source: ADR 218. */
 public final class KnownMigrations implements MigrationPath.Migrations {
     private final Plugins plugins;
     private final Function<ModelId, Optional<ModelSettings>> settings;
@@ -24,16 +26,26 @@ public final class KnownMigrations implements MigrationPath.Migrations {
         this.settings = settings;
     }
 
-    /** A plugin's migration comes first. Declared moves also lead back, if each of them can be reversed. */
+    /** A plugin's migration comes first. A declared one also leads back, if each of its moves can be reversed. */
     @Override
     public Optional<Migration> find(ModelId from, ModelId to) {
-        return plugins.migration(from, to).or(() -> {
-            List<MigrationRule.Move> forward = declared(from, to);
-            List<MigrationRule> moves = List.copyOf(forward.isEmpty() ? reversed(declared(to, from)) : forward);
-            return moves.isEmpty()
-                    ? Optional.empty()
-                    : Optional.of(Migration.declared(new MigrationPlan(from, to, moves)));
-        });
+        return plugins.migration(from, to)
+                .or(() -> forward(from, to)
+                        .or(() -> forward(to, from).flatMap(_ -> reversed(declared(to, from))))
+                        .map(rules -> Migration.declared(new MigrationPlan(from, to, rules))));
+    }
+
+    private Optional<List<MigrationRule>> forward(ModelId from, ModelId to) {
+        Stream<MigrationRule> fills = entry(from, to)
+                .flatMap(entry -> entry.fills().stream())
+                .filter(fill -> fill.fromVersion().equals(from.version()))
+                .map(KnownMigrations::parse);
+        return Optional.of(Stream.concat(declared(from, to).stream(), fills).toList())
+                .filter(rules -> !rules.isEmpty());
+    }
+
+    private Stream<ModelSettings> entry(ModelId from, ModelId to) {
+        return settings.apply(to).filter(_ -> from.name().equals(to.name())).stream();
     }
 
     /** The moves on the way from one model to another, in the order of the migrations. */
@@ -48,7 +60,7 @@ public final class KnownMigrations implements MigrationPath.Migrations {
     }
 
     private List<MigrationRule.Move> declared(ModelId from, ModelId to) {
-        return settings.apply(to).filter(_ -> from.name().equals(to.name())).stream()
+        return entry(from, to)
                 .flatMap(entry -> entry.moves().stream())
                 .filter(move -> move.fromVersion().equals(from.version()))
                 .map(KnownMigrations::parse)
@@ -65,15 +77,27 @@ public final class KnownMigrations implements MigrationPath.Migrations {
         }
     }
 
-    /** Returns none if a move invents a key, or if two lead to the same node. */
-    private static List<MigrationRule.Move> reversed(List<MigrationRule.Move> moves) {
+    private static MigrationRule parse(ModelSettings.Fill fill) {
+        try {
+            return new MigrationRule.Default(
+                    Path.parse(fill.path()),
+                    fill.value().equals("{target}") ? new ValueSource.TargetName() : new ValueSource.Constant(fill.value()),
+                    "the new version declares this value");
+        } catch (IllegalArgumentException e) {
+            throw new Failure.FailedPrecondition("the path " + fill.path() + " of a fill is wrong: " + e.getMessage())
+                    .asException();
+        }
+    }
+
+    /** Returns empty if a move invents a key, or if two lead to the same node. */
+    private static Optional<List<MigrationRule>> reversed(List<MigrationRule.Move> moves) {
         boolean isReversible =
                 moves.stream().map(MigrationRule.Move::to).distinct().count() == moves.size()
                         && moves.stream().allMatch(move -> hasOnlyVariables(move.to()));
-        return moves.stream()
-                .filter(_ -> isReversible)
-                .map(move -> new MigrationRule.Move(move.to(), move.from()))
-                .toList();
+        return Optional.of(moves.stream()
+                        .<MigrationRule>map(move -> new MigrationRule.Move(move.to(), move.from()))
+                        .toList())
+                .filter(_ -> isReversible);
     }
 
     private static boolean hasOnlyVariables(Path path) {

@@ -1,5 +1,11 @@
 package dev.trimtab.core.commit;
 
+import org.jspecify.annotations.Nullable;
+import dev.trimtab.core.candidate.Mistakes;
+import dev.trimtab.core.command.MistakesException;
+import dev.trimtab.core.command.Mistake;
+import java.util.ArrayList;
+import java.util.List;
 import dev.trimtab.core.admission.AdmissionChain;
 import dev.trimtab.core.candidate.Attempt;
 import dev.trimtab.core.candidate.Candidate;
@@ -53,8 +59,7 @@ final class Builders {
             pending.stopwatch().begun();
             NormalizedNode system =
                     trees.require(TargetId.SYSTEM).baseSnapshot().root();
-            Candidate candidate =
-                    new CandidateBuilder(catalogs, trees, pending).build().withoutIdle();
+            Candidate candidate = candidate(pending, system);
             Instant now = clock.instant();
             AdmissionChain.Decision decision = admission.decide(candidate, system, now);
             Optional<Objection> objection = Objection.deciding(decision.objections());
@@ -98,6 +103,23 @@ final class Builders {
             return reply(Reply.failed(pending, e));
         } catch (RuntimeException | Error e) {
             return reply(Reply.failed(pending, new Failure.Internal(e).asException()));
+        }
+    }
+
+    /** The dry run of a migration with an invalid result also names the rules that it would break, so that its author learns all at once. */
+    private Candidate candidate(PendingCommand pending, @Nullable NormalizedNode system) {
+        var builder = new CandidateBuilder(catalogs, trees, pending);
+        try {
+            return builder.build().withoutIdle();
+        } catch (MistakesException invalid) {
+            if (!pending.command().dryRun() || !builder.migrates()) {
+                throw invalid;
+            }
+            Candidate asFarAsPossible =
+                    new CandidateBuilder(catalogs, trees, pending, Mistakes.tolerated(pending.command())).build();
+            List<Mistake> all = new ArrayList<>(invalid.mistakes());
+            all.addAll(admission.brokenRules(asFarAsPossible, system, clock.instant()));
+            throw new MistakesException(invalid.failure(), all);
         }
     }
 

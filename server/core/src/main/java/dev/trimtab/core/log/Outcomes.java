@@ -155,6 +155,8 @@ public final class Outcomes {
             status = Status.NOT_VERIFIED;
             message = "the server no longer knows the result";
         }
-        return new TargetResult(newest.backend(), index, revision, status, newest.time(), message).undoneBy(undoneBy);
+        return new TargetResult(newest.backend(), index, revision, status, newest.time(), message)
+                .undoneBy(undoneBy)
+                .because(noted == null || message.isEmpty() ? List.of() : noted.reasons());
     }
 }

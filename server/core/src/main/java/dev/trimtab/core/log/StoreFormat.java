@@ -141,7 +141,7 @@ public final class StoreFormat {
         // The prefix is the stored code of "differs": a node of an earlier release would refuse another status.
         boolean lacksCode = result.status() == TargetResult.Status.DIFFERS
                 && !result.message().startsWith(TargetResult.NOT_AS_SENT);
-        out.writeUTF((lacksCode ? TargetResult.NOT_AS_SENT : "") + result.message());
+        out.writeUTF((lacksCode ? TargetResult.NOT_AS_SENT : "") + StoredReasons.text(result));
         if (result.undoneBy() > 0) {
             out.writeLong(result.undoneBy());
         }
@@ -157,9 +157,11 @@ public final class StoreFormat {
         var revision = new Revision(in.readLong());
         int status = in.readByte();
         Instant time = Instant.ofEpochSecond(in.readLong(), in.readInt());
-        String message = in.readUTF();
+        StoredReasons stored = StoredReasons.of(in.readUTF());
+        String message = stored.message();
         var result = new TargetResult(
                         backend, index, revision, status(status & ~(SKIPS | UNDONE | ISOLATED), message), time, message)
+                .because(stored.reasons())
                 .undoneBy((status & UNDONE) == 0 ? 0 : in.readLong());
         result = (status & ISOLATED) == 0 ? result : result.isolated();
         return (status & SKIPS) == 0 ? result : result.skipping(new Skipped(readRuns(in), readRuns(in)));

@@ -1,5 +1,8 @@
 package dev.trimtab.core.log;
 
+import java.util.stream.Collectors;
+import java.util.List;
+import dev.trimtab.core.authz.BackendText;
 import com.google.common.base.Splitter;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
@@ -22,6 +25,7 @@ import java.util.stream.Stream;
  * @param skipped of a confirmation: the earlier revisions that it does not answer for
  * @param undoneBy of a refusal: the transaction that has undone the refused one; 0 if none has
  * @param isIsolated it answers for this transaction alone, whatever the backend has confirmed before or since
+ * @param reasons of a refusal: what the adapter has worded for the entries that the transaction has changed
  */
 public record TargetResult(
         BackendId backend,
@@ -32,7 +36,8 @@ public record TargetResult(
         String message,
         Skipped skipped,
         long undoneBy,
-        boolean isIsolated) {
+        boolean isIsolated,
+        List<BackendText> reasons) {
     /** Kept of each backend and each status. For the others the newest confirmation answers, with what it has {@link Skipped}. */
     public static final int KEPT = 64;
 
@@ -51,7 +56,7 @@ public record TargetResult(
     /** Nor has it one for the values of others that an undo has left. They are the part of its message that begins so. */
     public static final String KEEPS_OWN_VALUE = "the device keeps its own value, and not the configured one, at ";
 
-    private static final String HIDDEN = "the reason is shown to those who may read all of the target";
+    private static final int REASONS_MAX = 5;
     private static final int MESSAGE_MAX = 1000;
 
     /** The status of the transaction at the target. */
@@ -87,11 +92,17 @@ public record TargetResult(
         if (message.length() > MESSAGE_MAX) {
             message = message.substring(0, MESSAGE_MAX);
         }
+        reasons = reasons.isEmpty()
+                ? List.of()
+                : reasons.stream()
+                        .filter(one -> one.about().toString().length() + one.words().length() <= MESSAGE_MAX)
+                        .limit(REASONS_MAX)
+                        .toList();
     }
 
     /** A result that skips nothing. */
     public TargetResult(BackendId backend, long index, Revision revision, Status status, Instant time, String message) {
-        this(backend, index, revision, status, time, message, Skipped.NONE, 0, false);
+        this(backend, index, revision, status, time, message, Skipped.NONE, 0, false, List.of());
     }
 
     /** Creates the result of a target's default backend. */
@@ -105,31 +116,43 @@ public record TargetResult(
 
     /** Returns this result with other revisions that it does not answer for. */
     public TargetResult skipping(Skipped revisions) {
-        return new TargetResult(backend, index, revision, status, time, message, revisions, undoneBy, isIsolated);
+        return new TargetResult(backend, index, revision, status, time, message, revisions, undoneBy, isIsolated, reasons);
     }
 
     /** Returns this result for a transaction that another one has undone. */
     public TargetResult undoneBy(long transaction) {
-        return new TargetResult(backend, index, revision, status, time, message, skipped, transaction, isIsolated);
+        return new TargetResult(backend, index, revision, status, time, message, skipped, transaction, isIsolated, reasons);
     }
 
     /** Returns this result for its transaction alone. */
     public TargetResult isolated() {
-        return new TargetResult(backend, index, revision, status, time, message, skipped, undoneBy, true);
+        return new TargetResult(backend, index, revision, status, time, message, skipped, undoneBy, true, reasons);
     }
 
-    /** Returns this result with another message. */
+    /** Returns this result with other reasons for single entries. */
+    public TargetResult because(List<BackendText> others) {
+        return new TargetResult(backend, index, revision, status, time, message, skipped, undoneBy, isIsolated, others);
+    }
+
+    /** Returns this result with another message, and with no reasons for single entries. */
     public TargetResult saying(String other) {
-        return new TargetResult(backend, index, revision, status, time, other, skipped, undoneBy, isIsolated);
+        return new TargetResult(backend, index, revision, status, time, other, skipped, undoneBy, isIsolated, List.of());
     }
 
-    /** A backend's reason may name any value of the target, whoever made the change. So it is for those who may read all of the target. */
+    /** The message may name any value of the target, whoever made the change. Other readers get the reasons for their own entries. */
     public TargetResult shownTo(Principal principal, Authorizer authorizer) {
         if (message.isEmpty()) {
             return this;
         }
         PolicyDecision reader = authorizer.decide(principal, Action.READ, target());
-        return saying(reader.allows(Path.ROOT) ? reader.masked(message) : hasOnlyOverwritten() ? OVERWRITTEN : HIDDEN);
+        return saying(BackendText.raw(message).shownTo(reader).orElseGet(() -> reasonsFor(reader)));
+    }
+
+    private String reasonsFor(PolicyDecision reader) {
+        String own = reasons.stream()
+                .flatMap(one -> one.shownTo(reader).map(words -> reader.masked(one.about()) + ": " + words).stream())
+                .collect(Collectors.joining("; "));
+        return !own.isEmpty() ? own : hasOnlyOverwritten() ? OVERWRITTEN : BackendText.HIDDEN;
     }
 
     public boolean isApplied() {

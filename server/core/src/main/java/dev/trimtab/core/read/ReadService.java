@@ -1,5 +1,6 @@
 package dev.trimtab.core.read;
 
+import dev.trimtab.core.authz.BackendText;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
@@ -270,9 +271,7 @@ public final class ReadService {
     /** A name in a request's path may be no target's. */
     private boolean readsAll(Principal principal, String target) {
         try {
-            return authorizer
-                    .decide(principal, Action.READ, new TargetId(target))
-                    .allows(Path.ROOT);
+            return BackendText.isFor(authorizer.decide(principal, Action.READ, new TargetId(target)), Path.ROOT);
         } catch (IllegalArgumentException _) {
             return false;
         }

@@ -16,12 +16,16 @@ public record ModelSettings(
         PluginSettings plugin,
         SecretPaths secrets,
         Map<String, String> waivers,
-        List<Move> moves) {
+        List<Move> moves,
+        List<Fill> fills) {
     /** A node that an earlier version of the model has at another path. */
     public record Move(String fromVersion, String from, String to) {}
 
+    /** The value of a leaf that an earlier version of the model lacks. */
+    public record Fill(String fromVersion, String path, String value) {}
+
     public ModelSettings(ModelDescription description, PluginSettings plugin) {
-        this(description, plugin, defaultSecrets(description.vendor()), Map.of(), List.of());
+        this(description, plugin, defaultSecrets(description.vendor()), Map.of(), List.of(), List.of());
     }
 
     /** The secrets of an added model that says nothing of them, by its leaf {@code vendor}. */

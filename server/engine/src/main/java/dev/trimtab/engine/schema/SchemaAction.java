@@ -12,6 +12,14 @@ import java.util.Optional;
  * count them among its children. All their nodes are {@link SchemaNode#config}, so that defaults and constraints apply.
  */
 public record SchemaAction(SchemaNode input, SchemaNode output) {
+    /** The name of the action that gives the secrets which a system has made for its node. */
+    public static final String OUTPUTS = "outputs";
+
+    /** Whether it is the action {@link #OUTPUTS} of a list's entries. */
+    public boolean givesOutputs() {
+        return input.name().equals(OUTPUTS) && node().kind() == SchemaNode.Kind.LIST;
+    }
+
     /** The name in paths: with its module only where the plain name is not enough. */
     public String name() {
         return path().elements().getLast().name();

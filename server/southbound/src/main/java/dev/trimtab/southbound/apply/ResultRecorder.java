@@ -1,5 +1,7 @@
 package dev.trimtab.southbound.apply;
 
+import dev.trimtab.model.Path;
+import dev.trimtab.core.authz.BackendText;
 import dev.trimtab.core.log.Skipped;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.target.TargetSnapshot;
@@ -109,9 +111,21 @@ public record ResultRecorder(BackendContext context) {
         Stream<Backlog.Step> earlier = goal.steps().stream()
                 .skip(Math.max(0, goal.steps().size() - TargetResult.KEPT))
                 .filter(step -> step.revision().compareTo(sent.revision()) < 0);
-        add(Stream.concat(earlier, Stream.of(new Backlog.Step(sent.revision(), sent.transaction(), List.of())))
+        List<Path> newest = goal.steps().stream()
+                .filter(step -> step.revision().equals(sent.revision()))
+                .findFirst()
+                .map(Backlog.Step::touched)
+                .orElse(List.of(Path.ROOT));
+        add(Stream.concat(earlier, Stream.of(new Backlog.Step(sent.revision(), sent.transaction(), newest)))
                 .filter(step -> !hasArrived.test(step.transaction()))
-                .map(step -> result(step.transaction(), step.revision(), TargetResult.Status.REFUSED, masked)));
+                .map(step -> result(step.transaction(), step.revision(), TargetResult.Status.REFUSED, masked)
+                        .because(reasonsAt(step.touched(), sent))));
+    }
+
+    private List<BackendText> reasonsAt(List<Path> edited, TargetSnapshot sent) {
+        return context.accounting().reasonsAt(edited).stream()
+                .map(one -> new BackendText(one.about(), sent.masked(one.words())))
+                .toList();
     }
 
     public TargetResult result(long transaction, Revision revision, TargetResult.Status status, String message) {

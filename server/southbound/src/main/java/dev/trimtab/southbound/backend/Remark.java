@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.backend;
 
+import dev.trimtab.core.authz.BackendText;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import java.util.Locale;
@@ -11,7 +12,7 @@ import java.util.stream.Stream;
  *
  * @param path a list without keys stands for all its entries
  * @param enforced what the system has instead; empty unless it differs
- * @param message the system's own words for a refusal, which may name any value of the target; empty if there are none
+ * @param message why a system refuses it; without words if there are none
  * @param isReadBack whether a read after the write has shown another value
  */
 public record Remark(
@@ -20,7 +21,7 @@ public record Remark(
         String reason,
         String enforced,
         boolean awaitsAttach,
-        String message,
+        BackendText message,
         boolean isReadBack) {
     /** The reason why the node is not in effect. */
     public enum Status {
@@ -43,7 +44,12 @@ public record Remark(
     }
 
     public Remark(Path path, Status status, String reason, String enforced) {
-        this(path, status, reason, enforced, false, "", false);
+        this(path, status, reason, enforced, false, BackendText.raw(""), false);
+    }
+
+    /** Whether it is a refusal whose reason the adapter has worded for the node. */
+    public boolean isWorded() {
+        return status == Status.REFUSED && !message.about().isRoot();
     }
 
     /** Whether it is about {@code node}, about something above it, or about something below it. */

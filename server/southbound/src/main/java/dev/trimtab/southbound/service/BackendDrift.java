@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.service;
 
+import dev.trimtab.core.authz.BackendText;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Operation;
@@ -42,6 +43,7 @@ public record BackendDrift(Backends backends, ReadService reads) {
      * @param checked empty if it could not be compared
      * @param reason why it, or a part of it, could not
      * @param isCut whether there are more differences than are listed
+     * @param hidesSome whether there are differences that the principal may not read
      * @param defaults the JSON of each default that is in use where the backend has a value
      */
     public record VisibleDrift(
@@ -50,6 +52,7 @@ public record BackendDrift(Backends backends, ReadService reads) {
             String reason,
             List<Edit> edits,
             boolean isCut,
+            boolean hidesSome,
             List<Edit> additions,
             List<Path> unknown,
             Map<Path, String> defaults,
@@ -117,15 +120,17 @@ public record BackendDrift(Backends backends, ReadService reads) {
         return all.stream()
                 .map(one -> {
                     Drift found = one.drift().orElse(new Drift(Instant.EPOCH, List.of(), 0));
+                    List<Edit> edits = Stream.concat(
+                                    VisibleEdits.told(visible.model(), found.edits(), visibility).stream(),
+                                    found.unfit().stream().flatMap(edit -> told(visible, edit).stream()))
+                            .toList();
                     return new VisibleDrift(
                             one.backend(),
                             one.drift().map(Drift::checked),
-                            visible.isWhole() ? visible.view().snapshot().masked(one.reason()) : "",
-                            Stream.concat(
-                                            VisibleEdits.told(visible.model(), found.edits(), visibility).stream(),
-                                            found.unfit().stream().flatMap(edit -> told(visible, edit).stream()))
-                                    .toList(),
+                            BackendText.isFor(visibility, Path.ROOT) ? visible.view().snapshot().masked(one.reason()) : "",
+                            edits,
                             found.count() > found.edits().size() + found.unfit().size(),
+                            edits.size() < found.edits().size() + found.unfit().size(),
                             VisibleEdits.told(visible.model(), found.additions(), visibility),
                             found.unknown().stream().filter(visibility::visible).toList(),
                             defaults(visible, found),
@@ -134,17 +139,19 @@ public record BackendDrift(Backends backends, ReadService reads) {
                 .toList();
     }
 
-    /** A backend's words may name anybody's values. Whoever may read only the node still learns that it differs. */
+    /** A value is about its leaf, but an adapter's words for an object may name anybody's values. A reader of the node still learns that it differs. */
     private static Optional<Edit> told(VisibleTarget visible, Edit unfit) {
-        if (visible.isWhole()) {
-            return Optional.of(unfit).filter(edit -> isShown(visible, edit));
+        boolean isValue = Nodes.isValue(
+                PathResolver.resolve(visible.model(), unfit.path()).schema());
+        if (BackendText.isFor(visible.visibility(), isValue ? unfit.path() : Path.ROOT) && isShown(visible, unfit)) {
+            return Optional.of(unfit);
         }
         return Optional.<Edit>of(new Edit.Put(unfit.path(), "\"as configured\"", "\"something else\""))
                 .filter(edit -> visible.visibility().visible(edit.path())
                         && !SecretForms.areIn(edit.path().toString()));
     }
 
-    /** Whether a reader of the whole target may see a difference. A value that does not fit the model can be neither filtered nor masked. */
+    /** Whether a difference has no secret. A value that does not fit the model can be neither filtered nor masked. */
     private static boolean isShown(VisibleTarget visible, Edit unfit) {
         SchemaNode node = PathResolver.resolve(visible.model(), unfit.path()).schema();
         return visible.visibility().visible(unfit.path())

@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.state;
 
+import dev.trimtab.core.authz.BackendText;
 import static dev.trimtab.engine.json.Jackson.JSON;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -58,6 +59,14 @@ public final class Accounting {
         return Optional.ofNullable(last).map(Answer::notInEffect);
     }
 
+    /** Returns the reasons that the adapter has worded for the refused nodes that some edits concern. */
+    public List<BackendText> reasonsAt(List<Path> edited) {
+        return notInEffect().orElse(List.of()).stream()
+                .filter(remark -> remark.isWorded() && edited.stream().anyMatch(remark::concerns))
+                .map(Remark::message)
+                .toList();
+    }
+
     /** Returns the lasting remarks, with those on values that ask nothing of a system, as far as the adapter reports them now. */
     public Optional<List<Remark>> all() {
         return Optional.ofNullable(last)
@@ -110,13 +119,15 @@ public final class Accounting {
             json.forEach(inner -> collect(inner, remarks));
             return;
         }
+        Path path = Path.parse(member(json, "path"));
         remarks.add(new Remark(
-                Path.parse(member(json, "path")),
+                path,
                 Remark.Status.of(member(json, "status")),
                 member(json, "reason"),
                 member(json, "enforced"),
                 Boolean.parseBoolean(member(json, "awaits-attach")),
-                member(json, "message"),
+                new BackendText(
+                        Boolean.parseBoolean(member(json, "about-node")) ? path : Path.ROOT, member(json, "message")),
                 Boolean.parseBoolean(member(json, "read-back"))));
     }
 

@@ -314,6 +314,9 @@ public final class StateReport {
                 if (!system.leftBehind().isEmpty()) {
                     leaves.put(SystemHealth.LEFT_BEHIND, system.leftBehind());
                 }
+                if (!system.about().isEmpty()) {
+                    leaves.put(SystemHealth.ABOUT, system.about());
+                }
                 if (!system.alarms().isEmpty()) {
                     leaves.put(SystemHealth.ALARM, system.alarms());
                 }

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  * @param leftBehind objects that the adapter found with its mark, and leaves alone
  * @param alarms the leaves of each entry of that list
  * @param otherTarget whose system answers in its place; empty for none. It is not published
+ * @param about the paths of the only nodes that a waiting system lacks; empty if that is not known
  */
 public record SystemHealth(
         String name,
@@ -27,10 +28,13 @@ public record SystemHealth(
         Map<String, String> leaves,
         List<String> leftBehind,
         List<Map<String, String>> alarms,
-        String otherTarget) {
+        String otherTarget,
+        List<String> about) {
     static final String ALARM = "alarm";
     static final String LEFT_BEHIND = "left-behind";
+    static final String ABOUT = "about";
     private static final int LEFT_BEHIND_MAX = 100;
+    private static final int ABOUT_MAX = 100;
     static final int ALARMS_MAX = 100;
     private static final int ALARM_NAME_MAX = 100;
     private static final int ALARM_TEXT_MAX = 1024;
@@ -78,6 +82,7 @@ public record SystemHealth(
     public SystemHealth {
         leaves = Map.copyOf(leaves);
         leftBehind = leftBehind.stream().distinct().limit(LEFT_BEHIND_MAX).toList();
+        about = about.size() > ABOUT_MAX ? List.of() : about.stream().distinct().toList();
     }
 
     static SystemHealth of(String name, ObjectNode told) {
@@ -90,7 +95,8 @@ public record SystemHealth(
                                 leaf -> leaf, leaf -> told.path(leaf).asText())),
                 told.path(LEFT_BEHIND).valueStream().map(JsonNode::asText).toList(),
                 alarms(told.path(ALARM)),
-                told.path("other-target").asText());
+                told.path("other-target").asText(),
+ told.path(ABOUT).valueStream().map(JsonNode::asText).toList());
     }
 
     /** Whether the adapter's identity check has found another system at this address. */

@@ -69,7 +69,8 @@ public final class SystemsBehind implements ReportListener {
                         Map.of("reason", "the adapter does not tell any more"),
                         List.of(),
                         List.of(),
-                        ""))
+                        "",
+                        List.of()))
                 .toList());
     }
 

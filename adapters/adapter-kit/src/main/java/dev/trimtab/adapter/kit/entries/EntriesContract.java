@@ -34,7 +34,8 @@ public final class EntriesContract {
                 .orElseThrow(() -> new IllegalArgumentException("the model has no list " + entries.path));
         this.call = new Call(
                 new TargetId("contract"),
-                Stream.of(parents).map(EntriesContract::object).toList());
+                Stream.of(parents).map(EntriesContract::object).toList(),
+ object("{}"));
     }
 
     /**

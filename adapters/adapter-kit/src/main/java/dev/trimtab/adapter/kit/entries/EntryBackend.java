@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.kit.entries;
 
+import dev.trimtab.engine.schema.SchemaAction;
 import static dev.trimtab.engine.json.Jackson.JSON;
 import static java.util.Objects.requireNonNull;
 
@@ -147,18 +148,9 @@ record EntryBackend(EntryEngine engine, EntryModel model, Runnable onClose) impl
     @Override
     public List<Remark> remarks(TargetId target) {
         return Stream.concat(
-                        engine.objects.remarks(target).stream().map(EntryBackend::atItsNode),
+                        engine.objects.remarks(target).stream().map(engine.client(target).system::atItsNode),
                         engine.unsent(target).stream())
                 .toList();
-    }
-
-    /** A refusal names its entry, which a remark at that entry need not repeat. */
-    private static Remark atItsNode(Remark remark) {
-        String name = remark.path() + ": ";
-        return remark.message().startsWith(name)
-                ? Remark.refused(
-                        remark.path(), remark.reason(), remark.message().substring(name.length()))
-                : remark;
     }
 
     @Override
@@ -189,6 +181,9 @@ record EntryBackend(EntryEngine engine, EntryModel model, Runnable onClose) impl
     public Map<Path, AdapterAction> actions() {
         Map<Path, AdapterAction> actions = new HashMap<>();
         for (Shape shape : model.shapes()) {
+            if (shape.schema().actions().stream().anyMatch(SchemaAction::givesOutputs)) {
+                actions.put(shape.schema().path().child(SchemaAction.OUTPUTS), call -> outputs(shape, call));
+            }
             shape.functions()
                     .actions
                     .forEach((name, action) ->
@@ -197,15 +192,27 @@ record EntryBackend(EntryEngine engine, EntryModel model, Runnable onClose) impl
         return actions;
     }
 
+    private JsonNode outputs(Shape shape, AdapterAction.Call call) throws BackendException {
+        ObjectNode outputs = engine.client(call.target()).system.outputs.of(own(shape, call).key());
+        if (outputs.isEmpty()) {
+            throw new BackendRefusedException("the adapter has handed back no outputs for this entry");
+        }
+        return outputs;
+    }
+
     /** To name an entry in a configuration gives no right to act on somebody else's. */
-    private JsonNode act(Shape shape, Entries.Action action, AdapterAction.Call call) throws BackendException {
-        TargetSystem system = engine.fresh(call.target(), model).system;
-        WantedObject object = engine.settled(call.target()).stream()
+    private WantedObject own(Shape shape, AdapterAction.Call call) throws BackendRefusedException {
+        return engine.settled(call.target()).stream()
                 .filter(one -> one.key().kind().equals(shape.list().kind())
                         && keys(one.origin()).equals(keys(call.node())))
                 .findFirst()
                 .orElseThrow(
                         () -> new BackendRefusedException("the system has not accepted this entry from the target"));
+    }
+
+    private JsonNode act(Shape shape, Entries.Action action, AdapterAction.Call call) throws BackendException {
+        TargetSystem system = engine.fresh(call.target(), model).system;
+        WantedObject object = own(shape, call);
         var output = new AtomicReference<JsonNode>(JSON.createObjectNode());
         system.send(
                 shape,

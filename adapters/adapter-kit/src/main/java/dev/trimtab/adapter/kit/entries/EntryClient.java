@@ -136,9 +136,7 @@ final class EntryClient implements SystemClient {
                     throw new BackendRefusedException(key + " belongs to another target");
                 }
                 if (system.entries(List.of(key)).isEmpty()) {
-                    new NewEntries(system, context)
-                            .requireOwnName(
-                                    system.shape(key), key, object.origin().toString());
+                    new NewEntries(system, context).requireOwnName(system.shape(key), key);
                 }
             }
         }
@@ -341,6 +339,7 @@ final class EntryClient implements SystemClient {
     /** The target is removed. */
     void forget() throws BackendUnavailableException {
         respellings.clear();
+        system.outputs.clear();
     }
 
     @Override

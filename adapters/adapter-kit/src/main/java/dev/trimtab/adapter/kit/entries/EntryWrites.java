@@ -200,16 +200,15 @@ final class EntryWrites {
             }
             throw isWritten
                     ? notShownYet(parent)
-                    : new BackendRefusedException(system.name(key)
-                            + ": the entry around it is missing, was refused, or is not this target's");
+                    : system.refusal(key, "the entry around it is missing, was refused, or is not this target's");
         }
 
         private void requireName(Shape shape, ObjectKey key) throws BackendException {
             String refusal = unlisted.getIfPresent(key);
             if (refusal != null) {
-                throw new BackendRefusedException(refusal);
+                throw system.refusal(key, refusal);
             }
-            newEntries.requireOwnName(shape, key, system.name(key));
+            newEntries.requireOwnName(shape, key);
         }
 
         /** A new entry is not listed. If it has appeared under a similar name, it is taken back, since no later read would find it. */
@@ -225,20 +224,20 @@ final class EntryWrites {
             if (twin != null) {
                 remove(shape, key, twin);
                 sent.remove(key);
-                String refusal = system.name(key) + ": the system stores this entry as '"
+                String refusal = "the system stores this entry as '"
                         + String.join(
                                 "/",
                                 EntryValues.element(shape.schema(), twin).keys().values())
                         + "'. Use that spelling, or give the adapter a normaliser";
                 unlisted.put(key, refusal);
-                throw new BackendRefusedException(refusal);
+                throw system.refusal(key, refusal);
             }
             if (isOverdue(earlier, LISTING)) {
                 sent.remove(key);
-                String refusal = system.name(key) + ": the system has accepted the entry, but has not"
+                String refusal = "the system has accepted the entry, but has not"
                         + " listed it for two minutes. The adapter's read must return it with the same keys";
                 unlisted.put(key, refusal);
-                throw new BackendRefusedException(refusal);
+                throw system.refusal(key, refusal);
             }
         }
 
@@ -304,8 +303,7 @@ final class EntryWrites {
                 sent.put(key, new Sent(null, entry, clock.instant(), false));
             } else if (entry != null && isOverdue(earlier, LISTING)) {
                 sent.remove(key);
-                throw new BackendRefusedException(system.name(key)
-                        + ": the system has accepted the deletion, but still lists the entry after two minutes");
+                throw system.refusal(key, "the system has accepted the deletion, but still lists the entry after two minutes");
             }
             isReadBack = false;
             keys.add(key);
@@ -455,6 +453,7 @@ final class EntryWrites {
             unanswered.remove(key);
             repairs.forget(key);
             respellings.forget(key);
+            system.outputs.forget(key);
         }
 
         @Override

@@ -39,10 +39,9 @@ record NewEntries(TargetSystem system, ClientContext context) {
     }
 
     /** Refuses a name that the system may take for that of another entry. */
-    void requireOwnName(Shape shape, ObjectKey key, String node) throws BackendException {
+    void requireOwnName(Shape shape, ObjectKey key) throws BackendException {
         if (!lookAlikes(shape, key).isEmpty()) {
-            throw new BackendRefusedException(
-                    node + ": the system has an entry with a very similar name, and may take both for the same."
+            throw system.refusal(key, "the system has an entry with a very similar name, and may take both for the same."
                             + " Choose another name, or give the adapter a normaliser");
         }
     }

@@ -132,6 +132,7 @@ public final class RemoteSystem implements EntrySystem {
         return dev.trimtab.proto.adapter.v1.Call.newBuilder()
                 .setTarget(call.target().value())
                 .setList(list)
+                .setOutputs(call.outputs().isEmpty() ? "" : call.outputs().toString())
                 .addAllParents(Lists.transform(call.parents(), JsonNode::toString))
                 .addAllEntries(Lists.transform(entries, JsonNode::toString));
     }
@@ -142,9 +143,16 @@ public final class RemoteSystem implements EntrySystem {
             BiFunction<EntriesBlockingStub, dev.trimtab.proto.adapter.v1.Call, Answer> method)
             throws BackendException {
         Answer answer = over(call.target(), stub -> method.apply(stub, request.build()));
+        if (!answer.getOutputs().isEmpty()) {
+            ObjectNode outputs = object(answer.getOutputs());
+            call.outputs().removeAll().setAll(outputs);
+        }
         return switch (answer.getFailureCase()) {
             case FAILURE_NOT_SET -> answer;
-            case REFUSAL -> throw new BackendRefusedException(answer.getRefusal());
+            case REFUSAL -> 
+                throw answer.getIsWorded()
+                        ? BackendRefusedException.worded(answer.getRefusal())
+                        : new BackendRefusedException(answer.getRefusal());
             case OUTAGE ->
                 throw new BackendUnavailableException(
                         answer.getOutage(), new IOException("the system does not answer"));

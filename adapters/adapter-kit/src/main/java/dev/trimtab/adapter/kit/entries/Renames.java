@@ -1,5 +1,8 @@
 package dev.trimtab.adapter.kit.entries;
 
+import dev.trimtab.adapter.kit.BackendUnavailableException;
+import java.io.UncheckedIOException;
+import java.io.IOException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Multimaps;
@@ -41,16 +44,21 @@ final class Renames {
             List<String> values = values(object);
             if (!atNode.isEmpty()
                     && atNode.getFirst().key().kind().equals(object.key().kind())) {
-                engine.objects
-                        .ledgers()
-                        .rename(target, object.key(), atNode.getFirst().with(object.body()));
+                rename(engine, target, object.key(), atNode.getFirst().with(object.body()));
             } else if (orphans.get(values).equals(List.of(object))
                     && byValues.get(values).size() == 1) {
-                engine.objects
-                        .ledgers()
-                        .rename(target, object.key(), byValues.get(values).getFirst());
+                rename(engine, target, object.key(), byValues.get(values).getFirst());
             }
         }
+    }
+
+    private static void rename(EntryEngine engine, TargetId target, ObjectKey from, WantedObject to) {
+        try {
+            engine.client(target).system.outputs.move(from, to.key());
+        } catch (BackendUnavailableException e) {
+            throw new UncheckedIOException(new IOException("the adapter's storage cannot be written", e));
+        }
+        engine.objects.ledgers().rename(target, from, to);
     }
 
     /** What a rename leaves as it is: all values of an entry and the keys above it, without their names and their order. */

@@ -47,7 +47,8 @@ final class SystemCalls {
         try {
             return function.call();
         } catch (BackendRefusedException e) {
-            throw new BackendRefusedException(e.code(), Ascii.truncate(e.reason(), REASON_MAX, "..."));
+            String reason = Ascii.truncate(e.reason(), REASON_MAX, "...");
+            throw e.isWorded() ? BackendRefusedException.worded(reason) : new BackendRefusedException(e.code(), reason);
         } catch (BackendException e) {
             throw paused((BackendUnavailableException) e);
         } catch (RuntimeException e) {

@@ -1,5 +1,9 @@
 package dev.trimtab.adapter.kit.entries;
 
+import dev.trimtab.adapter.kit.Remark;
+import com.google.common.cache.CacheBuilder;
+import com.google.common.cache.Cache;
+import static dev.trimtab.engine.json.Jackson.JSON;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -36,7 +40,12 @@ final class TargetSystem {
 
     final TargetId target;
     final URI address;
+    final Outputs outputs;
     private final Shared shared;
+
+    /** The last worded refusal of each node. */
+    private final Cache<Path, String> worded = CacheBuilder.newBuilder().maximumSize(5000).build();
+
     private final ClientContext context;
     private final BooleanSupplier isConnected;
     private final AtomicBoolean wasPassedOver = new AtomicBoolean();
@@ -65,6 +74,7 @@ final class TargetSystem {
         this.shared = shared;
         this.context = context;
         this.isConnected = isConnected;
+        this.outputs = new Outputs(context.storage(), target);
     }
 
     /** Returns whether a check has had to pass the target over, so that another one is due. */
@@ -270,14 +280,38 @@ final class TargetSystem {
     void send(Shape shape, ObjectKey key, Request request) throws BackendException {
         requireConnection();
         context.fence().check();
+        ObjectNode handed = outputs.of(key);
         try {
             shared.calls.call(() -> {
-                request.send(call(shape, EntryObjects.parents(shape, key)));
+                request.send(new Call(target, shape.keys(EntryObjects.parents(shape, key)), handed));
                 return key;
             });
         } catch (BackendRefusedException e) {
-            throw new BackendRefusedException(e.code(), name(key) + ": " + e.reason());
+            throw e.isWorded()
+                    ? refusal(key, e.reason())
+                    : new BackendRefusedException(e.code(), name(key) + ": " + e.reason());
+        } finally {
+            outputs.store(key, handed); // the system may have a new password although a later step has failed
         }
+    }
+
+    /** Returns the refusal of an object, with words that name no values of others. */
+    BackendRefusedException refusal(ObjectKey key, String words) {
+        var refusal = new BackendRefusedException(name(key) + ": " + words);
+        context.origin(key).ifPresent(node -> worded.put(node, refusal.reason()));
+        return refusal;
+    }
+
+    /** A refusal names its entry, which a remark at that entry need not repeat. The kit passes on only texts, so a worded one is known by its text. */
+    Remark atItsNode(Remark remark) {
+        String name = remark.path() + ": ";
+        String known = worded.getIfPresent(remark.path());
+        if (known != null && known.startsWith(name) && Remark.refused(remark.path(), remark.reason(), known).equals(remark)) {
+            return remark.worded(known.substring(name.length()));
+        }
+        return remark.message().startsWith(name)
+                ? Remark.refused(remark.path(), remark.reason(), remark.message().substring(name.length()))
+                : remark;
     }
 
     /** What people call an object. */
@@ -286,6 +320,6 @@ final class TargetSystem {
     }
 
     private Call call(Shape shape, List<String> parents) {
-        return new Call(target, shape.keys(parents));
+        return new Call(target, shape.keys(parents), JSON.createObjectNode());
     }
 }

@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.kit.objects;
 
+import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.SystemsHealth;
@@ -70,11 +71,11 @@ final class TargetStates {
 
     private static boolean overridesState(Translation translation) {
         try {
-            return !translation
-                    .getClass()
-                    .getMethod("state", ConfigNode.class, Map.class)
-                    .getDeclaringClass()
-                    .equals(Translation.class);
+            Class<?> type = translation.getClass();
+            return Stream.of(
+                            type.getMethod("state", ConfigNode.class, Map.class),
+                            type.getMethod("state", TargetId.class, ConfigNode.class, Map.class))
+                    .anyMatch(method -> !method.getDeclaringClass().equals(Translation.class));
         } catch (NoSuchMethodException e) {
             throw new IllegalStateException(e);
         }

@@ -85,7 +85,7 @@ public interface Translation {
         return JsonNodeFactory.instance.objectNode();
     }
 
-    /** The same for one target. A translation whose state depends on the target overrides both methods. */
+    /** The same for one target. A translation whose state depends on the target overrides this one. */
     default ObjectNode state(TargetId target, ConfigNode configuration, Map<URI, JsonNode> reports) {
         return state(configuration, reports);
     }

@@ -1,5 +1,10 @@
 package dev.trimtab.api.rest.model;
 
+import dev.trimtab.core.target.Models;
+import dev.trimtab.contract.Dtos;
+import java.util.stream.Stream;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.core.command.MistakesException;
 import static dev.trimtab.contract.Dtos.each;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -45,7 +50,7 @@ import java.util.Map;
  * of the model that has another version.
  */
 public record MigrationResource(
-        ReadService reads, TransactionService transactions, ChangeService changes, ChangeCodec codec) {
+        ReadService reads, TransactionService transactions, Models models, ChangeService changes, ChangeCodec codec) {
 
     private record Wanted(String version, List<TargetId> targets) {}
 
@@ -67,13 +72,25 @@ public record MigrationResource(
         ArrayNode list = Json.array();
         Map<TargetId, TargetChange> made = new HashMap<>();
         List<DestructiveEffect> effects = new ArrayList<>();
+        List<String> warnings = new ArrayList<>();
         for (TargetId target : wanted.targets()) {
             ObjectNode entry = list.addObject().put("target", target.value());
             try {
-                addMoves(entry, call.principal(), target, wanted.version());
+                ServedModel from = reads.read(call.principal(), Action.READ, target).view().snapshot().served();
+                ModelId to = ModelEntryResource.id(from.id().name(), wanted.version());
+                addMoves(entry, from, to);
                 var operations = List.of(TargetOperations.migrate(target, wanted.version()));
-                CommitResult result = changes.make(new Change(call.principal(), operations, options.asDryRun()))
-                        .result();
+                CommitResult result;
+                try {
+                    result = changes.make(new Change(call.principal(), operations, options.asDryRun()))
+                            .result();
+                } catch (MistakesException invalid) {
+                    models.findLoaded(to)
+                            .ifPresent(next -> warnings.addAll(
+                                    transactions.admission().disturbedBy(call.principal(), target, next.model())));
+                    throw withAllViolations(invalid);
+                }
+                warnings.addAll(result.notices().warnings());
                 effects.addAll(result.effects());
                 TargetChange change = result.targets().get(target);
                 if (change != null) {
@@ -89,14 +106,25 @@ public record MigrationResource(
         return new ApiChangeDto(list.findValue("migrated") != null, List.of())
                 .withPreviews(codec.previews().of(call.principal(), made, false))
                 .withEffects(TransactionJson.effects(effects))
+                .withWarnings(Dtos.nullIfEmpty(warnings))
                 .toJson()
                 .set("targets", list);
     }
 
-    private void addMoves(ObjectNode entry, Principal principal, TargetId target, String version) {
-        ServedModel from =
-                reads.read(principal, Action.READ, target).view().snapshot().served();
-        ModelId to = ModelEntryResource.id(from.id().name(), version);
+    private static FailureException withAllViolations(MistakesException refusal) {
+        return refusal.failure() instanceof Failure.Invalid first
+                ? new Failure.Invalid(
+                                first.target(),
+                                refusal.mistakes().stream()
+                                        .flatMap(one -> one.failure() instanceof Failure.Invalid invalid
+                                                ? invalid.violations().stream()
+                                                : Stream.empty())
+                                        .toList())
+                        .asException()
+                : refusal;
+    }
+
+    private void addMoves(ObjectNode entry, ServedModel from, ModelId to) {
         transactions
                 .moves(from, to)
                 .forEach(move -> entry.withArrayProperty("moves")

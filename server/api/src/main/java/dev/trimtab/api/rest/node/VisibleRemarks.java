@@ -1,5 +1,6 @@
 package dev.trimtab.api.rest.node;
 
+import dev.trimtab.core.authz.BackendText;
 import com.google.common.base.Ascii;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.engine.failure.FailureException;
@@ -37,9 +38,11 @@ public final class VisibleRemarks {
                 .toList();
     }
 
-    /** A system's words may name any value of the target. */
+    /** Empty if the reason for a refusal is not for this reader. */
     public static String message(Remark remark, VisibleTarget target) {
-        return target.isWhole() ? target.view().snapshot().masked(remark.message()) : "";
+        return BackendText.isFor(target.visibility(), remark.message().about())
+                ? target.view().snapshot().masked(remark.message().words())
+                : "";
     }
 
     /** A path without some keys says that one of the entries has such a node, so the caller must see one. */

@@ -81,7 +81,7 @@ public record DriftResource(BackendService backends) {
                                 .min(Comparator.naturalOrder())
                                 .orElseThrow())
                         .withChangedBy(changedBy(all))
-                        .withMore(all.stream().anyMatch(VisibleDrift::isCut))
+                        .withMore(all.stream().anyMatch(one -> one.isCut() || one.hidesSome()))
                         .withAdditions(Dtos.nullIfEmpty(TransactionJson.edits(all.stream()
                                 .flatMap(one -> one.additions().stream())
                                 .toList())))

@@ -21,7 +21,7 @@ public record WorkflowInstanceResource(Workflows workflows) {
         String workflow = call.query().text("workflow");
         String status = call.query().text("status");
         long limit = call.query().number("limit", 1, LIMIT_MAX, 100);
-        List<Instance> found = workflows.instances(
+        List<Instance> found = workflows.shown(
                 call.principal(),
                 one -> (workflow == null || one.workflow().equals(workflow))
                         && (status == null || one.state().status().name().equalsIgnoreCase(status)));
@@ -31,7 +31,11 @@ public record WorkflowInstanceResource(Workflows workflows) {
     }
 
     public WorkflowInstanceDto get(Call<?> call) {
-        return whole(workflows.require(call.principal(), call.param("id")));
+        Instance instance = workflows.show(call.principal(), call.param("id"));
+        WorkflowInstanceDto whole = whole(instance);
+        return workflows.anyInstance(instance.id()).filter(all -> workflows.isVisible(call.principal(), all)).isPresent()
+                ? whole
+                : whole.withTasks(List.of()).withInput(null).withOutput(null);
     }
 
     public WorkflowInstanceDto retry(Call<?> call) {

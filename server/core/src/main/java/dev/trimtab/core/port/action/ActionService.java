@@ -1,5 +1,6 @@
 package dev.trimtab.core.port.action;
 
+import dev.trimtab.core.authz.Source;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.core.admission.AdmissionChain;
 import dev.trimtab.core.admission.Call;
@@ -83,7 +84,7 @@ public final class ActionService {
                 .map(place -> new Offer(
                         place.action(),
                         place.path(),
-                        mayCall(principal, target, place.path()),
+                        mayCall(principal, target, place),
                         actions.find(place.target(), place.action()).isPresent()))
                 .toList();
     }
@@ -94,7 +95,7 @@ public final class ActionService {
      * @param path of the node, and then the action's name
      * @param input the members of the input; no bytes for none
      * @param strict whether the output is RFC 7951 to the letter, or has plain names
-     * @return the members of the output as JSON, with its secrets masked unless the principal may reveal them
+     * @return the members of the output as JSON, with its secrets masked unless the principal may reveal them, or they are an entry's outputs
      * @throws FailureException with {@code Unsupported} if nobody implements the action, and with what its handler says
      */
     public byte[] call(Principal principal, TargetId target, Path path, Value.Json input, boolean strict) {
@@ -136,6 +137,16 @@ public final class ActionService {
         }
     }
 
+    /** Outputs are for whoever may write their entry. A workflow gets none, since its instances keep what they get. */
+    private boolean mayCall(Principal principal, TargetId target, ActionPlace place) {
+        return place.action().givesOutputs()
+                ? principal.source().is(Source.Trait.INTERACTIVE)
+                        && authorizer
+                                .decide(principal, Action.WRITE, target)
+                                .allows(place.node().path())
+                : mayCall(principal, target, place.path());
+    }
+
     private boolean mayCall(Principal principal, TargetId target, Path path) {
         return authorizer
                 .delegated(principal, Action.CALL, target, path)
@@ -160,8 +171,9 @@ public final class ActionService {
                         reads.toward(principal, target, path).orElseThrow(() -> Targets.notFound(target)),
                         path.isRoot() ? path : path.parent()),
                 path);
-        if (!mayCall(principal, target, place.path())) {
-            throw new Failure.Denied(principal.subject() + " may not call " + place.path() + " of target " + target)
+        if (!mayCall(principal, target, place)) {
+            throw new Failure.Denied(principal.subject() + " may not call " + place.path() + " of target " + target
+                    + (place.action().givesOutputs() ? ": outputs are for the users and programs that may write their entry" : ""))
                     .asException();
         }
         admission.require(new Control(Control.Kind.CALL, principal, principal.subject(), Duration.ZERO));
@@ -240,7 +252,7 @@ public final class ActionService {
                 .map(VisibleTarget::view)
                 .filter(view -> view.model().equals(place.visible().model()))
                 .orElse(place.visible().view());
-        Visibility shown = authorizer.visibility(PolicyDecision.EVERYTHING, principal, target, schema);
+        Visibility shown = place.action().givesOutputs() ? Visibility.ALL : authorizer.visibility(PolicyDecision.EVERYTHING, principal, target, schema);
         try {
             return place.checked(schema, new Value.Json(json, false), now, strict, shown);
         } catch (FailureException e) {

@@ -72,7 +72,7 @@ public final class ModelCatalog {
     public Optional<ModelSettings> find(ModelId id, @Nullable NormalizedNode root) {
         return list.find(keys(id), root)
                 .map(leaves -> new ModelSettings(
-                        description(id, leaves), plugin(leaves), secrets(leaves), waivers(leaves), moves(leaves)));
+                        description(id, leaves), plugin(leaves), secrets(leaves), waivers(leaves), moves(leaves), fills(leaves)));
     }
 
     private static Map<String, String> waivers(Map<Path, List<String>> leaves) {
@@ -112,6 +112,21 @@ public final class ModelCatalog {
         });
         moves.sort(Comparator.comparing(ModelSettings.Move::fromVersion).thenComparing(ModelSettings.Move::from));
         return List.copyOf(moves);
+    }
+
+    private static List<ModelSettings.Fill> fills(Map<Path, List<String>> leaves) {
+        List<ModelSettings.Fill> fills = new ArrayList<>();
+        leaves.forEach((path, values) -> {
+            PathElement entry = path.elements().getFirst();
+            if (entry.name().equals("fill") && path.elements().getLast().name().equals("value")) {
+                fills.add(new ModelSettings.Fill(
+                        Objects.requireNonNull(entry.keys().get("from-version")),
+                        Objects.requireNonNull(entry.keys().get("path")),
+                        values.getFirst()));
+            }
+        });
+        fills.sort(Comparator.comparing(ModelSettings.Fill::fromVersion).thenComparing(ModelSettings.Fill::path));
+        return List.copyOf(fills);
     }
 
     private static ModelDescription description(ModelId id, Map<Path, List<String>> leaves) {

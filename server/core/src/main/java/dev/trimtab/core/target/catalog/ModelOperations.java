@@ -35,27 +35,32 @@ public final class ModelOperations {
         return ModelCatalog.entry(id);
     }
 
-    /** Adds a model from a source that knows nothing of secrets, waivers and moves. It gets or keeps those that {@link Models} has. */
+    /** Adds a model from a source that knows nothing of secrets, waivers, moves and fills. It gets or keeps those that {@link Models} has. */
     public static Operation add(Models models, ModelSettings settings) {
         return add(new ModelSettings(
                 settings.description(),
                 settings.plugin(),
                 models.secrets(settings.description().id()),
                 models.waivers(settings.description().id()),
-                moves(models, settings.description().id())));
+                moves(models, settings.description().id()),
+                fills(models, settings.description().id())));
     }
 
     private static List<ModelSettings.Move> moves(Models models, ModelId id) {
         return models.settings(id).map(ModelSettings::moves).orElse(List.of());
     }
 
-    /** The members of a model's entry that stay when it is added again: what is secret, what is waived, and what has moved. */
+    private static List<ModelSettings.Fill> fills(Models models, ModelId id) {
+        return models.settings(id).map(ModelSettings::fills).orElse(List.of());
+    }
+
+    /** The members of a model's entry that stay when it is added again: what is secret, what is waived, and its declared migrations. */
     public static ObjectNode members(Models models, ModelId id) {
-        return members(models.secrets(id), models.waivers(id), moves(models, id));
+        return members(models.secrets(id), models.waivers(id), moves(models, id), fills(models, id));
     }
 
     private static ObjectNode members(
-            SecretPaths secrets, Map<String, String> waivers, List<ModelSettings.Move> moves) {
+            SecretPaths secrets, Map<String, String> waivers, List<ModelSettings.Move> moves, List<ModelSettings.Fill> fills) {
         ObjectNode members = JsonNodeFactory.instance.objectNode();
         members.put("default-secrets", secrets.hasDefaults());
         secrets.secret().stream()
@@ -74,6 +79,11 @@ public final class ModelOperations {
                 .put("from-version", move.fromVersion())
                 .put("from", move.from())
                 .put("to", move.to()));
+        fills.forEach(fill -> members.withArrayProperty("fill")
+                .addObject()
+                .put("from-version", fill.fromVersion())
+                .put("path", fill.path())
+                .put("value", fill.value()));
         return members;
     }
 
@@ -84,7 +94,7 @@ public final class ModelOperations {
             out.writeStartObject();
             write(out, settings.description());
             write(out, settings.plugin());
-            for (var member : members(settings.secrets(), settings.waivers(), settings.moves())
+            for (var member : members(settings.secrets(), settings.waivers(), settings.moves(), settings.fills())
                     .properties()) {
                 out.writeFieldName(member.getKey());
                 out.writeRawValue(member.getValue().toString());

@@ -1,5 +1,6 @@
 package dev.trimtab.feature.alarms;
 
+import dev.trimtab.core.authz.BackendText;
 import dev.trimtab.access.policy.AlarmRights;
 import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.Json;
@@ -151,8 +152,7 @@ record AlarmResource(
     private static String text(Alarm alarm, AlarmRights rights) {
         return rights.mayReadText(alarm.id())
                 ? alarm.text()
-                : "A backend of " + alarm.id().target()
-                        + " needs attention; the reason is shown to those who may read all of the target";
+                : "Something is wrong at " + alarm.id().target() + "; " + BackendText.HIDDEN;
     }
 
     /** Returns one alarm by its id, without the alarms beneath it. */

@@ -1,5 +1,8 @@
 package dev.trimtab.feature.loops;
 
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.admission.Verdict;
 import dev.trimtab.core.admission.Write;
@@ -22,7 +25,7 @@ import java.util.SortedMap;
 import java.util.stream.Collectors;
 
 /** Notes where others change the leaves of loops. To cancel a commit is to change them too. */
-record BackOffs(SystemSection<SortedMap<String, Loop>> section, MarkStore marks) implements AdmissionCheck {
+record BackOffs(SystemSection<SortedMap<String, Loop>> section, MarkStore marks, Targets targets) implements AdmissionCheck {
     /** A back-off that is younger is not written again, so that many writes of one leaf cost few records. */
     private static final Duration BACK_OFF_PRECISION = Duration.ofSeconds(1);
 
@@ -48,6 +51,15 @@ record BackOffs(SystemSection<SortedMap<String, Loop>> section, MarkStore marks)
             });
         }
         return new Verdict.Allow(backOffs);
+    }
+
+    @Override
+    public List<String> disturbedBy(Principal reader, TargetSnapshot target, LoadedModel next) {
+        return section.in(targets).values().stream()
+                .filter(loop -> loop.targets().contains(target.target()) && !loop.hold().isZero())
+                .map(loop -> "The migration counts as a change of all values, so the loop " + loop.name()
+                        + " leaves them alone for " + loop.hold().toSeconds() + " seconds.")
+                .toList();
     }
 
     /** To commit the loop's own proposal is to agree with it. */

@@ -70,7 +70,7 @@ public final class Loops {
 
         return List.of(
                 new LoopSettings(section),
-                new BackOffs(section, marks),
+                new BackOffs(section, marks, targets),
                 new GuardRails(section, marks, targets, requests.gate(), refusals, store));
     }
 

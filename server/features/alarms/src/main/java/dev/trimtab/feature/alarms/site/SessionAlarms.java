@@ -31,7 +31,7 @@ public final class SessionAlarms implements AlarmSource {
             "session-not-ended",
             "With Open5GS, a session lasts until the device is switched off or attaches again."
                     + " With SD-Core, set amf-endpoint at the site's 5G core to that core's AMF: Trimtab then ends the sessions of suspended cards."
-                    + " If a card is deleted, add it again as suspended; the site lists its IMSI among the unknown subscribers."
+                    + " If a card is deleted, add it again as suspended; the history has its IMSI."
                     + " Otherwise end the session at the core or at the base station."
                     + " If the site is deleted, Trimtab no longer asks its core, so close this alarm then.");
     static final AlarmType NOT_KNOWN = new AlarmType(

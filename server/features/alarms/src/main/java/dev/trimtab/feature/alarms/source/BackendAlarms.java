@@ -268,7 +268,7 @@ public final class BackendAlarms implements AlarmSource {
                 }
                 case REFUSED -> {
                     if (!ofSystems.contains(sync)) {
-                        findings.raise(
+                        raiseRefused(
                                 finding(AlarmType.BACKEND_REFUSED, Severity.MAJOR, refusal(Cause.in(state)), error));
                     }
                 }
@@ -314,6 +314,11 @@ public final class BackendAlarms implements AlarmSource {
                     Severity.MINOR,
                     "differs from the configuration",
                     differences(drift.number("differences")) + (authors.isEmpty() ? "" : "; " + authors)));
+        }
+
+        private void raiseRefused(Finding finding) {
+            findings.raise(finding);
+            findings.explain(finding.id(), EffectAlarms.ENTRY_REFUSED.at(Resource.of(target)));
         }
 
         /** The address of a system, in its name or its error, says which proxy it is behind. */
@@ -407,7 +412,7 @@ public final class BackendAlarms implements AlarmSource {
                 case UNREACHABLE ->
                     raiseUnreachable(ofSystem(AlarmType.BACKEND_UNREACHABLE, id, subject + " is unavailable", system));
                 case REFUSED ->
-                    findings.raise(
+                    raiseRefused(
                             ofSystem(AlarmType.BACKEND_REFUSED, id, subject + " " + refusal(Cause.in(system)), system));
                 case HELD ->
                     findings.raise(new Finding(

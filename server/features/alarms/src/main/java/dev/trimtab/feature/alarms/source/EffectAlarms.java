@@ -1,5 +1,6 @@
 package dev.trimtab.feature.alarms.source;
 
+import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.core.feed.TargetChanges.Aspect;
 import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.feed.Targets;
@@ -23,7 +24,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Values that an adapter does not send, or that a system enforces otherwise. */
+/** Entries that an adapter refuses, and values that it does not send, or that a system enforces otherwise. */
 public final class EffectAlarms implements AlarmSource {
     private static final AlarmType NOT_IN_EFFECT = new AlarmType(
             "not-in-effect",
@@ -32,6 +33,10 @@ public final class EffectAlarms implements AlarmSource {
             "awaits-attach",
             "The configuration needs no change. Have the devices attach again, for example by a restart. If the core does not say who is attached, close this alarm then.");
 
+    static final AlarmType ENTRY_REFUSED =
+            new AlarmType("entry-refused", "Correct the entry, or delete it. The other entries are not affected.");
+
+    private static final int REFUSED_MAX = 1000;
     private static final String AETHER = "aether";
 
     private final Targets targets;
@@ -55,7 +60,7 @@ public final class EffectAlarms implements AlarmSource {
 
     @Override
     public List<AlarmType> types() {
-        return List.of(NOT_IN_EFFECT, AWAITS_ATTACH);
+        return List.of(NOT_IN_EFFECT, AWAITS_ATTACH, ENTRY_REFUSED);
     }
 
     @Override
@@ -63,12 +68,24 @@ public final class EffectAlarms implements AlarmSource {
         partly.get()
                 .forEach(
                         target -> remarks(target).forEach((type, some) -> findings.raise(finding(type, target, some))));
+        partly.get().forEach(target -> refusedEntries(target, findings));
         outdated.check("", this::checkSessions, findings);
         findings.keep(id -> isUnknown(id.target()));
         // The status is shown a moment after the adapter has answered.
         findings.keep(id -> id.resource().equals(Resource.of(id.target()))
                 && remarks(id.target()).keySet().stream()
                         .anyMatch(type -> type.name().equals(id.type())));
+    }
+
+    /** These alarms are at the entries, so that their owners may read them. */
+    private void refusedEntries(TargetId target, Findings findings) {
+        targets.findLoaded(target).ifPresent(view -> backends.notInEffect(target).orElse(List.of()).stream()
+                .filter(remark -> remark.isWorded() && !SecretKeys.areIn(view.model().root(), remark.path()))
+                .limit(REFUSED_MAX)
+                .forEach(remark -> findings.raise(new Finding(
+                        ENTRY_REFUSED.at(Resource.of(target, remark.path())),
+                        Severity.MINOR,
+                        view.snapshot().masked(remark.path() + " of " + target + " is refused: " + remark.message().words())))));
     }
 
     /** A site whose core tells of its sessions has the alarm until the last outdated one ends, whatever the last change was. */

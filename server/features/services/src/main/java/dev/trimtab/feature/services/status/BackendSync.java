@@ -1,5 +1,6 @@
 package dev.trimtab.feature.services.status;
 
+import dev.trimtab.model.Path;
 import dev.trimtab.claims.NodeKey;
 import dev.trimtab.claims.RenderInput;
 import dev.trimtab.core.feed.TargetView;
@@ -99,6 +100,9 @@ final class BackendSync {
                 told == Sync.PENDING || told == Sync.REFUSED || (sync.isSettled() && delivered() < Long.MAX_VALUE);
         List<OpenChanges.Open> open =
                 snapshot.filter(_ -> mayBeOpen).map(changes::upTo).orElse(List.of());
+        if (told == Sync.PENDING && (!open.isEmpty() || (applied(node) >= intended() && delivered() == Long.MAX_VALUE))) {
+            open = withUnready(open, new DataNode(node));
+        }
         if (!open.isEmpty() && (sync != Status.REFUSED || open.stream().anyMatch(one -> one.status() == sync))) {
             return new Standing(
                     sync.isSettled() ? sync : ofTheRest(new DataNode(node)),
@@ -117,10 +121,36 @@ final class BackendSync {
                 : new Standing(sync, 0);
     }
 
+    /** Adds the nodes for which the systems wait without a transaction. With no open transaction, each waiting system has to name its nodes. */
+    private static List<OpenChanges.Open> withUnready(List<OpenChanges.Open> open, DataNode state) {
+        List<List<String>> about = systems(state)
+                .filter(system -> system.text("status").equals("waiting"))
+                .map(system -> system.texts("about"))
+                .toList();
+        if (about.isEmpty() || (open.isEmpty() && about.contains(List.of()))) {
+            return open;
+        }
+        List<Path> nodes = about.stream().flatMap(List::stream).map(BackendSync::node).toList();
+        return Stream.concat(open.stream(), Stream.of(new OpenChanges.Open(Status.PENDING, -1, nodes)))
+                .toList();
+    }
+
+    private static Path node(String text) {
+        try {
+            return Path.parse(text);
+        } catch (IllegalArgumentException _) {
+            return Path.ROOT;
+        }
+    }
+
+    private static Stream<DataNode> systems(DataNode state) {
+        return Stream.concat(Stream.of(state), state.entries("backend").stream())
+                .flatMap(backend -> backend.entries("system").stream());
+    }
+
     /** The status of the values that no open transaction has touched. The target's own status hides it. */
     private static Status ofTheRest(DataNode state) {
-        return Stream.concat(Stream.of(state), state.entries("backend").stream())
-                .flatMap(backend -> backend.entries("system").stream())
+        return systems(state)
                 .map(system -> switch (system.text("status")) {
                     case "not-verified" -> Status.NOT_VERIFIED;
                     case "unreachable" -> Status.UNREACHABLE;
