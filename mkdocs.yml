@@ -33,6 +33,7 @@ nav:
       - tutorials/rollout.md
       - tutorials/restore.md
       - tutorials/own-system.md
+      - tutorials/tenants.md
   - How-to:
       - Run Trimtab:
           - how-to/install.md
@@ -143,6 +144,7 @@ nav:
           - reference/gnmi.md
           - reference/refused-writes.md
           - reference/admission.md
+          - reference/admission-policy.md
           - reference/sync-states.md
       - The server:
           - reference/server.md

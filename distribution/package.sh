@@ -82,12 +82,13 @@ stage() {
             fail "the adapter kit cannot be built; see $home/target/package.log"
         printf '%s\n' "$JAVA_HOME" >"$mark"
     fi
-    rm -rf "$staged"/{docs,yang,proto,deploy,workflow,examples,client,app/manual,app/examples}
-    mkdir -p "$staged"/{workflow,examples,proto/src/main}
+    rm -rf "$staged"/{docs,yang,proto,deploy,policy,workflow,examples,client,app/manual,app/examples}
+    mkdir -p "$staged"/{policy,workflow,examples,proto/src/main}
     cp -R "$home"/{README.md,CHANGELOG.md,CONTRIBUTING.md,SECURITY.md,LICENSE,docs,yang,deploy} "$staged"
     cp -R "$home/proto/src/main/proto" "$staged/proto/src/main" # where the links in docs/ lead
     cp -R "$home/workflow/library" "$staged/workflow"
-    cp -R "$home"/examples/{cluster,services,simulated-core} "$staged/examples"
+    cp "$home"/server/access/src/{{main,test}/rego/trimtab/*.rego,main/resources/policy/data.json} "$staged/policy"
+    cp -R "$home"/examples/{cluster,policy,services,simulated-core} "$staged/examples"
     stage_templates
     stage_clients
     "$home/distribution/manual/build.sh" "$staged/app/manual" ||
@@ -129,7 +130,7 @@ check_prefix() {
 install_into() {
     local folder=$1/lib/trimtab work entry
     stage
-    for entry in "$folder"/* "$folder"/.[!.]* "$folder"/examples/{,cluster/,services/,simulated-core/}*; do
+    for entry in "$folder"/* "$folder"/.[!.]* "$folder"/policy/* "$folder"/examples/{,cluster/,policy/,services/,simulated-core/}*; do
         [ ! -e "$entry" ] || [ -e "$staged/${entry#"$folder"/}" ] ||
             fail "$entry is not part of Trimtab and would be deleted with the earlier installation; move it away"
     done

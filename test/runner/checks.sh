@@ -76,7 +76,7 @@ define_check clone 'the installation from a fresh clone' git 'test/install/check
 define_check without-loops 'a copy of the checkout without the feature loops' git test/install/without-loops.sh
 define_check conformance-table 'docs/reference/conformance.md is what the last whole run gave' python3 check_conformance_table
 
-programs=(chromium shellcheck ruff ansible-test flit mcp mkdocs opa pygnmi aiosmtpd buf redocly openapi-generator schemathesis yanglint config-repo cloud-init prometheus helm umoci osmo-auc-gen netconfd netconf-testtool kubernetes mongod nft gnmic sdcore-adapter)
+programs=(chromium shellcheck ruff ansible-test flit mcp mkdocs opa pygnmi aiosmtpd buf redocly openapi-generator schemathesis yanglint config-repo cloud-init prometheus helm umoci osmo-auc-gen netconfd netconf-testtool kubernetes mongod postgres nft gnmic sdcore-adapter)
 install_programs() { test/tools/install.sh ${CI:+--require} "${programs[@]}"; }
 
 # Builds, installs the programs, and makes the starts of servers cheaper.

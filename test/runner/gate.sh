@@ -20,7 +20,7 @@ essential_tests=(
     'test/conformance FaultsTest InSyncTest RestartsTest PygnmiTest'
     'test/compatibility'
     'server/southbound DeliveryCheckTest#everySequenceOfThreeStepsKeepsTheRules UndoTest'
-    'test/product ConsentTest AdmissionTest RecognisedSecretsTest PythonEntryAdapterTest#tenantCannotTakeAnEntryOverOrImportIt'
+    'test/product ConsentTest AdmissionTest RecognisedSecretsTest TenantLeakTest PythonEntryAdapterTest#tenantCannotTakeAnEntryOverOrImportIt'
     'server/store KilledProcessTest ClusterStoreTest RaftMemberTest DeletedBeginningTest'
     'server/core CheckpointsTest ConcurrentWritersTest RetentionTest'
     'server/app RefusalsTest'

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Installs the programs of others that the tests are run against, each at a fixed version, into .tools/ of this checkout.
 #
-#   test/tools/install.sh [--require] [gnmic] [opa] [pygnmi] [aiosmtpd] [buf] [redocly] [openapi-generator] [schemathesis] [yanglint] [chromium] [keycloak] [lemming] [shellcheck] [kubernetes] [kubernetes-node] [config-repo] [netbox] [prometheus] [prom-label-proxy] [ruff] [helm] [umoci] [osmo-auc-gen] [netconfd] [netconf-testtool] [mkdocs] [mongod] [cloud-init] [qemu] [bird] [nft] [ansible-test] [flit] [mcp] [sdcore-adapter]
+#   test/tools/install.sh [--require] [gnmic] [opa] [pygnmi] [aiosmtpd] [buf] [redocly] [openapi-generator] [schemathesis] [yanglint] [chromium] [keycloak] [lemming] [shellcheck] [kubernetes] [kubernetes-node] [config-repo] [netbox] [prometheus] [prom-label-proxy] [ruff] [helm] [umoci] [osmo-auc-gen] [netconfd] [netconf-testtool] [mkdocs] [mongod] [postgres] [cloud-init] [qemu] [bird] [nft] [ansible-test] [flit] [mcp] [sdcore-adapter]
 #                                                                                            (no name: all of them)
 #
 # Every program is then found as .tools/bin/NAME; Python's modules by .tools/bin/python. A program that is there already, at its version,
@@ -34,6 +34,7 @@ RUNC=1.4.1         # with it, the rest of a node that runs pods; containerd and 
 WITH_RUNC="kubernetes-client=$KUBERNETES coredns=1.8.4"
 NETBOX=4.7.3
 MONGODB=8.3.7      # the database of Open5GS
+POSTGRESQL=18.6    # the system of the tutorial about tenants
 OPENTOFU=1.11.5    # judges the Config Repo, with Debian's Ansible, Netplan, BIND and dnsmasq
 BUBBLEWRAP=0.11.1
 LABEL_PROXY=0.16.0
@@ -220,6 +221,14 @@ build_helm() {
         logged go install -trimpath -ldflags "-s -w -X helm.sh/helm/v4/internal/version.version=v$HELM" "helm.sh/helm/v4/cmd/helm@v$HELM"
 }
 install_helm() { cached helm $HELM build_helm && runs helm "$tools/bin/helm" version; }
+
+install_postgres() {
+    need postgres micromamba || return 1
+    logged micromamba create -y -p "$tools/postgresql" -c conda-forge "postgresql=$POSTGRESQL" ||
+        { cannot postgres "micromamba did not install it, see $log"; return 1; }
+    ln -sfn ../postgresql/bin/postgres "$tools/bin/postgres"
+    runs postgres "$tools/bin/postgres" --version
+}
 
 install_mongod() {
     need mongod micromamba || return 1
@@ -535,6 +544,7 @@ version_of() {
         bird) echo $BIRD ;;
         nft) echo $NFTABLES ;;
         mongod) echo $MONGODB ;;
+        postgres) echo $POSTGRESQL ;;
         netconfd) echo $NETCONFD ;;
         netconf-testtool) echo $TESTTOOL ;;
         osmo-auc-gen) echo $OSMOCORE ;;
@@ -559,11 +569,11 @@ names=()
 for argument in "$@"; do
     case $argument in
         --require) require=yes ;;
-        gnmic | opa | pygnmi | aiosmtpd | buf | redocly | openapi-generator | schemathesis | yanglint | chromium | keycloak | lemming | shellcheck | netbox | config-repo | kubernetes | kubernetes-node | prometheus | prom-label-proxy | ruff | helm | umoci | osmo-auc-gen | netconfd | netconf-testtool | mkdocs | mongod | cloud-init | qemu | bird | nft | ansible-test | flit | mcp | sdcore-adapter) names+=("$argument") ;;
-        *) say "unknown program '$argument'; known: gnmic opa pygnmi aiosmtpd buf redocly openapi-generator schemathesis yanglint chromium keycloak lemming shellcheck netbox kubernetes kubernetes-node prometheus prom-label-proxy ruff helm umoci osmo-auc-gen netconfd netconf-testtool mkdocs mongod cloud-init qemu bird nft ansible-test flit mcp sdcore-adapter"; exit 2 ;;
+        gnmic | opa | pygnmi | aiosmtpd | buf | redocly | openapi-generator | schemathesis | yanglint | chromium | keycloak | lemming | shellcheck | netbox | config-repo | kubernetes | kubernetes-node | prometheus | prom-label-proxy | ruff | helm | umoci | osmo-auc-gen | netconfd | netconf-testtool | mkdocs | mongod | postgres | cloud-init | qemu | bird | nft | ansible-test | flit | mcp | sdcore-adapter) names+=("$argument") ;;
+        *) say "unknown program '$argument'; known: gnmic opa pygnmi aiosmtpd buf redocly openapi-generator schemathesis yanglint chromium keycloak lemming shellcheck netbox kubernetes kubernetes-node prometheus prom-label-proxy ruff helm umoci osmo-auc-gen netconfd netconf-testtool mkdocs mongod postgres cloud-init qemu bird nft ansible-test flit mcp sdcore-adapter"; exit 2 ;;
     esac
 done
-[ ${#names[@]} -gt 0 ] || names=(opa pygnmi aiosmtpd buf redocly openapi-generator schemathesis yanglint chromium keycloak shellcheck config-repo kubernetes kubernetes-node netbox prometheus ruff helm umoci osmo-auc-gen netconfd netconf-testtool mkdocs mongod cloud-init qemu bird nft ansible-test flit mcp gnmic lemming prom-label-proxy sdcore-adapter)
+[ ${#names[@]} -gt 0 ] || names=(opa pygnmi aiosmtpd buf redocly openapi-generator schemathesis yanglint chromium keycloak shellcheck config-repo kubernetes kubernetes-node netbox prometheus ruff helm umoci osmo-auc-gen netconfd netconf-testtool mkdocs mongod postgres cloud-init qemu bird nft ansible-test flit mcp gnmic lemming prom-label-proxy sdcore-adapter)
 
 mkdir -p "$tools/bin" "$tools/stamps" || exit 1
 exec 9> "$tools/.lock"

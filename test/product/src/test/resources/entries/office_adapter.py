@@ -1,11 +1,13 @@
 """Uses each ability of the package. With the variable PER_TARGET, each target has roles of its own."""
 
+import dataclasses
 import os
+import secrets
 from typing import Any
 
 from scripted_system import call
 
-from trimtab.adapter import Entries, Entry, serve
+from trimtab.adapter import Entries, Entry, RefusedError, serve
 
 
 def entries(name: str, **abilities: Any) -> Entries:
@@ -23,8 +25,18 @@ def disconnect(entry: Entry, given: Entry, target: str, caller: str) -> Any:
     return call("POST", f"role/{entry['name']}", target, {**given, "caller": caller})
 
 
+def write_role(entry: Entry, target: str, outputs: Entry) -> None:
+    comment = entry.get("comment", "")
+    if comment.startswith("bad"):
+        raise RefusedError(f"'{comment}' is no good comment")
+    if comment.startswith("raw"):
+        raise ValueError(f"it conflicts with {call('GET', 'role')}")
+    call("PUT", f"role/{entry['name']}", target, entry)
+    outputs.setdefault("token", f"output-{secrets.token_hex(8)}")
+
+
 SHARED = [
-    entries("role", actions={"disconnect": disconnect}),
+    dataclasses.replace(entries("role", actions={"disconnect": disconnect}), write=write_role),
     entries(
         "host",
         restorable=True,

@@ -68,6 +68,10 @@ final class TargetsAddCommand {
         var skips = add.flag("--skip-without-address", "leaves out rows whose address is empty");
         var observes = add.flag("--observe-only", "never writes to the new targets, and imports them periodically");
         var updates = add.flag("--update", "updates existing targets with the values in the file");
+        var operator = add.optionOf(
+                "--operator USER",
+                "also adds a user who may change only this target, and prints the user's password",
+                String.class);
         var options = add.options(new ChangeOptions());
         BooleanSupplier isOne = () -> address.get().isPresent() || isName(source.get());
         var output = add.options(new ChangeOutput(
@@ -96,7 +100,21 @@ final class TargetsAddCommand {
                             .request()
                             .file(new byte[0])
                     : call.request().file(add.terminal().bytes(Path.of(source.get()), BYTES_MAX));
-            return output.make(api, request, options);
+            String user = operator.get().orElse(null);
+            if (user == null) {
+                return output.make(api, request, options);
+            }
+            if (!isOne.getAsBoolean() || !output.forPeople()) {
+                throw new WrongInputException(
+                        "--operator is for a single target and for the table format; otherwise use 'trimtab users add'");
+            }
+            var tenant = new Tenant(api, source.get(), user);
+            tenant.requireNew();
+            int exitCode = output.make(api, request, options);
+            if (!options.dryRun() && tenant.hasTarget()) {
+                add.terminal().out().println(tenant.addOperator());
+            }
+            return exitCode;
         });
     }
 

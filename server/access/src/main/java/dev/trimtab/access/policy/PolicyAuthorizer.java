@@ -26,8 +26,7 @@ import org.slf4j.LoggerFactory;
  * Asks the Rego policy, with the roles and bindings that are configured now. Thread-safe.
  *
  * <p>A decision depends on what is asked and on what is configured, and is kept for as long as both stay the same. When the policy cannot be
- * evaluated nobody is let in, and nobody is told that something does not exist: the answer is that the server is unavailable. Only an
- * administrator with an account of this server can then still read, without secrets, and check the server, to find the cause.
+ * evaluated nobody is let in, and nobody is told that something does not exist: the answer is that the server is unavailable.
  */
 public final class PolicyAuthorizer implements AlarmAuthorizer {
     /** Most decisions kept; one is needed per set of groups, subject, action and target in use. */
@@ -109,32 +108,23 @@ public final class PolicyAuthorizer implements AlarmAuthorizer {
         try {
             answer = ask(PolicyQuestion.of(now.rules(), principal, action, target));
         } catch (FailureException away) {
-            if (!isLocalAdministrator(principal) || (action != Action.READ && action != Action.REVEAL)) {
-                throw away;
-            }
-            return action == Action.READ ? PolicyDecision.EVERYTHING : PolicyDecision.NOTHING;
+            return duringOutage(principal, action).orElseThrow(() -> away);
         }
         PolicyDecision decision = model.map(answer::withCanonicalKeys).orElse(answer);
         now.decisions().put(asked, decision);
         return decision;
     }
 
-    @Override
-    public boolean mayDiagnose(Principal principal) {
-        try {
-            return AlarmAuthorizer.super.mayDiagnose(principal);
-        } catch (FailureException away) {
-            if (isLocalAdministrator(principal)) {
-                return true;
-            }
-            throw away;
-        }
-    }
-
-    private static boolean isLocalAdministrator(Principal principal) {
-        return principal.hasAccount()
-                && principal.source().is(Source.Trait.INTERACTIVE)
+    /** An administrator with an account of this server can look for the cause. Lists also ask what their reader could do, which is nothing. */
+    private static Optional<PolicyDecision> duringOutage(Principal principal, Action action) {
+        boolean looks = ONLY_LOOKS.orElse(false)
+                && principal.hasAccount()
                 && principal.groups().contains("administrator");
+        return Optional.of(
+                        action == Action.READ || action == Action.ADMIN
+                                ? PolicyDecision.EVERYTHING
+                                : PolicyDecision.NOTHING)
+                .filter(_ -> looks);
     }
 
     private InForce present() {

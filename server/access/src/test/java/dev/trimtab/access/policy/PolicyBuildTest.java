@@ -47,6 +47,7 @@ class PolicyBuildTest {
                         "--verbose",
                         APP.resolve("src/main/rego").toString(),
                         APP.resolve("src/test/rego").toString(),
+                        OpaProgram.HOME.resolve("examples/policy").toString(),
                         RESOURCES.resolve("data.json").toString()),
                 Map.of());
 

@@ -52,7 +52,10 @@ public record DoctorFeature(ServerParts parts) implements Feature {
     }
 
     private List<Diagnosis.Result> diagnose(Call<?> call, Optional<Instant> callersTime) {
-        if (!parts.kernel().authorizer().mayDiagnose(call.principal())) {
+        if (!parts.kernel()
+                .authorizer()
+                .decide(call.principal(), Action.ADMIN, TargetId.SYSTEM)
+                .allows(Path.ROOT)) {
             throw new Failure.Denied(call.principal().subject() + " may not check the server").asException();
         }
         try {

@@ -11,6 +11,9 @@ import java.util.stream.Stream;
 /** The one policy decision point. Thread-safe and quick. */
 @FunctionalInterface
 public interface Authorizer {
+    /** Bound to true while the thread serves a request that changes nothing. */
+    ScopedValue<Boolean> ONLY_LOOKS = ScopedValue.newInstance();
+
     /**
      * Decides on an action of {@code principal} on {@code target}, which need not exist.
      *
@@ -27,11 +30,6 @@ public interface Authorizer {
     /** Whether a role or a binding gives rights on targets by a label with this name. */
     default boolean usesLabel(String name) {
         return false;
-    }
-
-    /** Whether a principal may have the server check itself. */
-    default boolean mayDiagnose(Principal principal) {
-        return decide(principal, Action.ADMIN, TargetId.SYSTEM).allows(Path.ROOT);
     }
 
     /** Decides an action with the rights that others imply: whoever may write may propose. */

@@ -1,5 +1,7 @@
 package dev.trimtab.api.rest.http;
 
+import io.javalin.http.HandlerType;
+import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.api.memory.OpenRequest;
 import dev.trimtab.api.memory.RequestMemory;
 import dev.trimtab.core.authz.Principal;
@@ -16,7 +18,7 @@ public record RequestLimits(RequestRate rate, RequestMemory memory) {
         rate.count(principal.subject());
         BodyMemory.isOf(ctx, principal.subject());
         try (var request = new OpenRequest(memory, principal.subject(), OPEN_BYTES)) {
-            var _ = ScopedValue.where(WorkingMemory.OF_REQUEST, request).call(() -> {
+            var _ = ScopedValue.where(WorkingMemory.OF_REQUEST, request).where(Authorizer.ONLY_LOOKS, ctx.method().equals(HandlerType.GET)).call(() -> {
                 handler.handle(ctx, principal);
                 return ctx;
             });

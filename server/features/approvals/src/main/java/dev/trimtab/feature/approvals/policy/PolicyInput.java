@@ -1,5 +1,11 @@
 package dev.trimtab.feature.approvals.policy;
 
+import dev.trimtab.engine.schema.Existence;
+import dev.trimtab.model.Value;
+import java.math.BigDecimal;
+import java.util.Optional;
+import java.util.List;
+import static dev.trimtab.engine.json.JsonWriter.Options.STRICT;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodeContainer;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodes;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
@@ -42,9 +48,6 @@ import static dev.trimtab.engine.json.Jackson.JSON;
  */
 final class PolicyInput {
     static final int EDITS_MAX = 100_000;
-
-    /** A 64-bit number is a number here. Rego would take its text for greater than every number. */
-    private static final JsonWriter.Options PLAIN = new JsonWriter.Options(false, false, Content.ALL, 0);
 
     private final Candidate.Part part;
     private final LoadedModel model;
@@ -123,8 +126,24 @@ final class PolicyInput {
         if (at.schema().presence()) {
             leaves.put(at.path(), "{}");
         }
-        Leaves.texts(at, node, PLAIN, visibility, leaves::put, container -> leaves.put(container, "{}"));
+        Leaves.texts(at, node, STRICT, visibility, leaves::put, container -> leaves.put(container, "{}"));
+        Leaves.walk(at, node, STRICT, visibility, Existence.STORED, (path, _, value) -> number(value)
+                .ifPresent(json -> leaves.put(path, json)));
         return leaves;
+    }
+
+    /** RFC 7951 writes some numbers as text, which Rego would take for greater than every number. */
+    private static Optional<String> number(Value value) {
+        return switch (value) {
+            case Value.Int(long number) -> Optional.of(Long.toString(number));
+            case Value.Uint(long number) -> Optional.of(Long.toUnsignedString(number));
+            case Value.Decimal(BigDecimal number) -> Optional.of(number.toPlainString());
+            case Value.Sequence(List<Value> all) ->
+                Optional.of(all.stream().flatMap(one -> number(one).stream()).toList())
+                        .filter(numbers -> numbers.size() == all.size())
+                        .map(List::toString);
+            default -> Optional.empty();
+        };
     }
 
     private ObjectNode place(Path path, ArrayNode into) {
@@ -140,7 +159,7 @@ final class PolicyInput {
     }
 
     private void addListsOf(Path path) {
-        SchemaNode node = PathResolver.schemaNode(model, path);
+        SchemaNode node = PathResolver.logged(model, path).schema();
         for (Path at = path; !at.isRoot(); at = at.parent(), node = Objects.requireNonNull(node.parent())) {
             if (node.kind() == SchemaNode.Kind.LIST || node.kind() == SchemaNode.Kind.LEAF_LIST) {
                 lists.add(at.parent().child(at.elements().getLast().name()));
