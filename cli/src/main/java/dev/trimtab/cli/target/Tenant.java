@@ -1,13 +1,13 @@
 package dev.trimtab.cli.target;
 
-import dev.trimtab.cli.text.Plain;
-import dev.trimtab.contract.targets.TargetsApi;
-import dev.trimtab.contract.identity.NewUserDto;
-import dev.trimtab.contract.identity.IdentityApi;
-import dev.trimtab.client.WrongInputException;
-import dev.trimtab.client.RefusedException;
 import dev.trimtab.cli.client.Call;
+import dev.trimtab.cli.text.Plain;
 import dev.trimtab.client.ApiClient;
+import dev.trimtab.client.RefusedException;
+import dev.trimtab.client.WrongInputException;
+import dev.trimtab.contract.identity.IdentityApi;
+import dev.trimtab.contract.identity.NewUserDto;
+import dev.trimtab.contract.targets.TargetsApi;
 import java.util.List;
 
 /** A new target with a user who may change only that target. */
@@ -15,11 +15,14 @@ record Tenant(ApiClient api, String target, String user) {
     /** Nobody gets an existing tenant's target or account by a slip. */
     void requireNew() {
         if (hasTarget()) {
-            throw new WrongInputException("the target " + target + " exists already; to give it another operator, run 'trimtab users add "
-                    + user + " --groups operator@" + target + "'");
+            throw new WrongInputException(
+                    "the target " + target + " exists already; to give it another operator, run 'trimtab users add "
+                            + user + " --groups operator@" + target + "'");
         }
-        if (Call.of(IdentityApi.LIST_USERS).send(api).users().stream().anyMatch(one -> one.name().equals(user))) {
-            throw new WrongInputException("the user " + user + " exists already; leave out --operator, and give that user the group operator@" + target);
+        if (Call.of(IdentityApi.LIST_USERS).send(api).users().stream()
+                .anyMatch(one -> one.name().equals(user))) {
+            throw new WrongInputException("the user " + user
+                    + " exists already; leave out --operator, and give that user the group operator@" + target);
         }
     }
 
@@ -40,6 +43,7 @@ record Tenant(ApiClient api, String target, String user) {
         var added = Call.of(IdentityApi.ADD_USER)
                 .body(new NewUserDto(user).withGroups(List.of("operator@" + target)))
                 .send(api);
-        return Plain.line("added the user {}, who may change only {}, with the password {}", user, target, added.password());
+        return Plain.line(
+                "added the user {}, who may change only {}, with the password {}", user, target, added.password());
     }
 }

@@ -1,6 +1,5 @@
 package dev.trimtab.app;
 
-import dev.trimtab.feature.approvals.policy.AdmissionPolicy;
 import dev.trimtab.adapter.kit.Access;
 import dev.trimtab.api.feature.Feature;
 import dev.trimtab.api.platform.Platform;
@@ -15,6 +14,7 @@ import dev.trimtab.feature.alarms.source.BackendAlarms;
 import dev.trimtab.feature.alarms.source.NodeAlarms;
 import dev.trimtab.feature.alarms.source.ServerAlarms;
 import dev.trimtab.feature.approvals.ApprovalsFeature;
+import dev.trimtab.feature.approvals.policy.AdmissionPolicy;
 import dev.trimtab.feature.ci.CiFeature;
 import dev.trimtab.feature.gitops.GitOpsFeature;
 import dev.trimtab.feature.links.LinksFeature;
@@ -81,7 +81,10 @@ public final class FeatureList {
                         unrestored,
                         data.resolve("git")),
                 p -> new ApprovalsFeature(
-                        p.kernel(), p.changeRequests(), p.base().identities().people(), new AdmissionPolicy(p.kernel().targets(), config.opa())),
+                        p.kernel(),
+                        p.changeRequests(),
+                        p.base().identities().people(),
+                        new AdmissionPolicy(p.kernel().targets(), config.opa())),
                 p -> new LoopsFeature(p.kernel(), p.changeSets(), p.changeRequests(), p.history()),
                 p -> new TelemetryFeature(
                         p.kernel(),

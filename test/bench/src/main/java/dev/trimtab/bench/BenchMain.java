@@ -74,6 +74,7 @@ public final class BenchMain {
         }
         if (isAsked(names, "policy.")) {
             new PolicyBench(folder).run().forEach(show);
+            new JudgedSetBench(folder).run().ifPresent(show);
         }
         if (isAsked(names, "workflow.")) {
             new WorkflowBench(folder).run(show);

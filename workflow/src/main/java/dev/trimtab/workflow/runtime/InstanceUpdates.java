@@ -1,12 +1,12 @@
 package dev.trimtab.workflow.runtime;
 
-import java.util.Optional;
-import java.util.function.Function;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -36,7 +36,8 @@ public final class InstanceUpdates {
     }
 
     /** @param changes grows with each change of an instance */
-    InstanceUpdates(Instances instances, LongSupplier changes, Supplier<Function<Instance, Optional<Instance>>> visible) {
+    InstanceUpdates(
+            Instances instances, LongSupplier changes, Supplier<Function<Instance, Optional<Instance>>> visible) {
         this.instances = instances;
         this.changes = changes;
         this.visible = visible;

@@ -1,7 +1,7 @@
 package dev.trimtab.workflow.runtime;
 
-import dev.trimtab.core.authz.BackendText;
 import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.BackendText;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.CommittedTransaction;

@@ -1,11 +1,11 @@
 package dev.trimtab.workflow.runtime;
 
-import dev.trimtab.workflow.Problem;
-import dev.trimtab.workflow.Effect;
-import dev.trimtab.workflow.State;
-import org.jspecify.annotations.Nullable;
-import java.util.List;
 import com.fasterxml.jackson.databind.node.NullNode;
+import dev.trimtab.workflow.Effect;
+import dev.trimtab.workflow.Problem;
+import dev.trimtab.workflow.State;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An instance for the user whose change has started it, and who has no rights to its workflow. The workflow acts with its own groups, so its
@@ -39,7 +39,8 @@ final class RequestersView {
                         NullNode.getInstance(),
                         pending == null
                                 ? null
-                                : new State.Pending(pending.number(), pending.since(), of(pending.effect()), pending.made()),
+                                : new State.Pending(
+                                        pending.number(), pending.since(), of(pending.effect()), pending.made()),
                         List.of(),
                         state.undoing(),
                         List.of(),

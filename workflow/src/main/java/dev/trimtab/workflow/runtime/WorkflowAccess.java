@@ -1,6 +1,5 @@
 package dev.trimtab.workflow.runtime;
 
-import java.util.function.Function;
 import dev.trimtab.core.admission.Control;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
@@ -12,6 +11,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +40,9 @@ record WorkflowAccess(WorkflowServices parts, Definitions definitions, Authorize
         Predicate<Instance> isVisible = visibleTo(principal);
         return instance -> isVisible.test(instance)
                 ? Optional.of(instance)
-                : Optional.of(instance).filter(one -> one.cause().isRequestOf(principal)).map(RequestersView::of);
+                : Optional.of(instance)
+                        .filter(one -> one.cause().isRequestOf(principal))
+                        .map(RequestersView::of);
     }
 
     private boolean maySeeInstances(Principal principal, Workflow.Id id) {

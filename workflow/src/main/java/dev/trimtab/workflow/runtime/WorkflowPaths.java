@@ -1,20 +1,20 @@
 package dev.trimtab.workflow.runtime;
 
-import dev.trimtab.core.authz.Source.Trait;
-import dev.trimtab.core.authz.Principal;
-import dev.trimtab.core.target.TargetSnapshot;
-import dev.trimtab.core.feed.TargetView;
-import dev.trimtab.engine.schema.LoadedModel;
-import dev.trimtab.model.TargetId;
-import dev.trimtab.model.Violation;
 import com.google.common.collect.Sets;
 import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.admission.RulePaths;
 import dev.trimtab.core.admission.Verdict;
 import dev.trimtab.core.admission.Write;
 import dev.trimtab.core.authz.Check;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.authz.Source.Trait;
+import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.read.DataNode;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.model.Violation;
 import dev.trimtab.workflow.Definition;
 import dev.trimtab.workflow.FaultyDefinitionException;
 import java.util.ArrayList;
@@ -64,7 +64,8 @@ record WorkflowPaths(Definitions definitions, Instances instances) implements Ad
     public List<Violation> brokenBy(Write write, Set<TargetId> migrated) {
         List<Violation> violations = new ArrayList<>();
         for (TargetId target : write.command().is(Trait.UNDO) ? Set.<TargetId>of() : migrated) {
-            LoadedModel from = write.targets().findLoaded(target).map(TargetView::model).orElse(null);
+            LoadedModel from =
+                    write.targets().findLoaded(target).map(TargetView::model).orElse(null);
             LoadedModel to = write.model(target).orElse(null);
             if (from == null || to == null) {
                 continue;
@@ -86,7 +87,8 @@ record WorkflowPaths(Definitions definitions, Instances instances) implements Ad
     }
 
     private static boolean isAuthorOf(Write write, Instance instance) {
-        return InstanceExecutor.instanceOf(write.command().terms().idempotencyKey()).equals(instance.id());
+        return InstanceExecutor.instanceOf(write.command().terms().idempotencyKey())
+                .equals(instance.id());
     }
 
     @Override

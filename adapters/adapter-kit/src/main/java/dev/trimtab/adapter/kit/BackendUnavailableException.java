@@ -1,8 +1,8 @@
 package dev.trimtab.adapter.kit;
 
 import dev.trimtab.model.Path;
-import java.util.List;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

@@ -50,13 +50,28 @@ public record Remark(
     }
 
     /** A remark whose message, if it has one, is in the system's own words. */
-    public Remark(Path path, Status status, String reason, String enforced, boolean awaitsAttach, String message, boolean isReadBack) {
+    public Remark(
+            Path path,
+            Status status,
+            String reason,
+            String enforced,
+            boolean awaitsAttach,
+            String message,
+            boolean isReadBack) {
         this(path, status, reason, enforced, awaitsAttach, message, isReadBack, false);
     }
 
     /** Returns this remark with a message that names no values but those of its node. */
     public Remark worded(String words) {
-        return new Remark(path, status, reason, enforced, awaitsAttach, Ascii.truncate(words, MESSAGE_MAX, "..."), isReadBack, true);
+        return new Remark(
+                path,
+                status,
+                reason,
+                enforced,
+                awaitsAttach,
+                Ascii.truncate(words, MESSAGE_MAX, "..."),
+                isReadBack,
+                true);
     }
 
     /** A remark that does not come from a read after a write. */

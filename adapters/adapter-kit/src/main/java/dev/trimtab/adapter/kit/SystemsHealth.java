@@ -1,9 +1,9 @@
 package dev.trimtab.adapter.kit;
 
-import dev.trimtab.model.Path;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.net.URI;
 import java.time.Clock;
@@ -61,7 +61,8 @@ public final class SystemsHealth {
             @Nullable Instant failingSince,
             List<Path> about) {
         Health about(List<Path> nodes) {
-            return new Health(status, reason, since, refusal, failingSince, nodes.size() > NODES_MAX ? List.of() : nodes);
+            return new Health(
+                    status, reason, since, refusal, failingSince, nodes.size() > NODES_MAX ? List.of() : nodes);
         }
     }
 

@@ -1,20 +1,20 @@
 package dev.trimtab.adapter.sdcore;
 
-import java.util.stream.Stream;
-import dev.trimtab.model.TargetId;
-import dev.trimtab.adapter.kit.objects.ObjectKind;
-import dev.trimtab.adapter.kit.objects.ObjectKey;
-import dev.trimtab.adapter.kit.objects.ClientContext;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
-import java.util.Set;
-import java.util.Map;
-import java.util.List;
-import java.util.HashSet;
-import java.util.HashMap;
-import java.net.URI;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.adapter.kit.objects.ClientContext;
+import dev.trimtab.adapter.kit.objects.ObjectKey;
+import dev.trimtab.adapter.kit.objects.ObjectKind;
+import dev.trimtab.model.TargetId;
+import java.net.URI;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Says whose each subscriber of a core is. At a core that several enterprises share, an unknown subscriber is the operator's, and no enterprise's. */
 final class Enterprises {

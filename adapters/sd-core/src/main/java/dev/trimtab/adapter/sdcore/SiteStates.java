@@ -1,6 +1,5 @@
 package dev.trimtab.adapter.sdcore;
 
-import dev.trimtab.model.TargetId;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -8,6 +7,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.objects.ConfigNode;
 import dev.trimtab.adapter.kit.objects.UntranslatableException;
+import dev.trimtab.model.TargetId;
 import dev.trimtab.plugin.aether.v2_1.ImsiFormat;
 import java.net.URI;
 import java.util.ArrayList;
@@ -156,7 +156,8 @@ final class SiteStates {
                         .filter(one -> isRegistered(one.getValue())
                                 && !one.getValue().path(Subscribers.SERVED).asBoolean()
                                 && !one.getValue().path(Subscribers.CONFIGURED).asBoolean())
-                        .filter(one -> Enterprises.wasOf(one.getValue(), target) || Enterprises.mayBeListed(one.getValue(), target))
+                        .filter(one -> Enterprises.wasOf(one.getValue(), target)
+                                || Enterprises.mayBeListed(one.getValue(), target))
                         .filter(one -> !carded.contains(one.getKey())
                                 && format.filter(own -> own.fits(one.getKey())).isPresent())
                         .count());

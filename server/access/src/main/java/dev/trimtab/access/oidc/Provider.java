@@ -1,5 +1,6 @@
 package dev.trimtab.access.oidc;
 
+import com.google.common.hash.Hashing;
 import com.nimbusds.jose.KeySourceException;
 import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.JWKSelector;
@@ -43,7 +44,15 @@ final class Provider implements JWKSource<SecurityContext> {
     /** Why the last attempt to read failed; null if it did not. */
     private @Nullable IOException failure;
 
-    private record Known(OIDCProviderMetadata metadata, JWKSet keys, Instant read) {}
+    private record Known(OIDCProviderMetadata metadata, JWKSet keys, Instant read, String keyNames) {
+        Known(OIDCProviderMetadata metadata, JWKSet keys, Instant read) {
+            this(
+                    metadata,
+                    keys,
+                    read,
+                    Hashing.sha256().hashUnencodedChars(keys.toString()).toString());
+        }
+    }
 
     /** The provider says that it is another one, or has no such issuer: a setting is wrong. */
     static final class OtherIssuerException extends IOException {
@@ -98,10 +107,24 @@ final class Provider implements JWKSource<SecurityContext> {
                 throw new KeySourceException("the provider's keys cannot be read", e);
             }
         }
+        refresh(present);
+        return keys;
+    }
+
+    /** Names the known keys, so that a token is verified again when they have changed. */
+    String keyNames() {
+        Known present = known;
+        if (present == null) {
+            return "";
+        }
+        refresh(present);
+        return present.keyNames();
+    }
+
+    private void refresh(Known present) {
         if (mayRead() && present.read().plus(FRESH).isBefore(clock.instant())) {
             Thread.ofVirtual().name("trimtab-oidc-keys").start(this::readAgain); // nobody waits for a key that is known
         }
-        return keys;
     }
 
     private @Nullable Known usable() {

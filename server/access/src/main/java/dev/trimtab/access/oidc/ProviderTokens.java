@@ -33,7 +33,7 @@ import java.util.Set;
 /**
  * Verifies the provider's tokens: signature, algorithm, issuer, audience and expiry. Only access tokens are credentials, except at the routes of ROC's portal (ADR 242). Source: RFC 7519, RFC 8725, RFC 9068.
  *
- * <p>A token that was verified is good until it expires, also when the provider changes its keys meanwhile.
+ * <p>A token that was verified is good until it expires, or until the server learns that the provider's keys have changed.
  */
 final class ProviderTokens implements CredentialVerifier {
     /** Signatures that only the provider can make. Those with a shared secret are not among them, nor is "none". */
@@ -175,7 +175,7 @@ final class ProviderTokens implements CredentialVerifier {
         if (token.length() > Credentials.HEADER_BYTES_MAX) {
             throw refused("it is longer than " + Credentials.HEADER_BYTES_MAX + " characters");
         }
-        Identity identity = verified.get(token, _ -> read(token, accessTokens, true));
+        Identity identity = verified.get(provider.keyNames() + " " + token, _ -> read(token, accessTokens, true));
         if (identity.expires().stream().noneMatch(clock.instant()::isBefore)) {
             throw refused("it has expired");
         }

@@ -1,8 +1,8 @@
 package dev.trimtab.access.policy;
 
-import dev.trimtab.core.authz.BackendText;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
+import dev.trimtab.core.authz.BackendText;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.PolicyDecision.Access;
 import dev.trimtab.core.authz.Principal;

@@ -1,19 +1,5 @@
 package dev.trimtab.access.policy;
 
-import java.net.http.HttpTimeoutException;
-import java.net.SocketException;
-import dev.failsafe.CircuitBreakerOpenException;
-import dev.failsafe.TimeoutExceededException;
-import java.util.stream.Stream;
-import com.google.common.base.Throwables;
-import dev.trimtab.model.TargetId;
-import dev.trimtab.core.authz.Action;
-import dev.trimtab.core.authz.Principal;
-import java.util.Set;
-import java.util.Map;
-import java.io.IOException;
-import java.net.http.HttpResponse.BodyHandlers;
-import java.net.http.HttpResponse;
 import com.bisnode.opa.client.OpaConfiguration;
 import com.bisnode.opa.client.query.OpaQueryApi;
 import com.bisnode.opa.client.query.OpaQueryClient;
@@ -23,16 +9,30 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.common.base.Throwables;
 import dev.failsafe.CircuitBreaker;
+import dev.failsafe.CircuitBreakerOpenException;
 import dev.failsafe.Failsafe;
 import dev.failsafe.FailsafeExecutor;
 import dev.failsafe.Timeout;
+import dev.failsafe.TimeoutExceededException;
 import dev.trimtab.connections.CredentialFile;
 import dev.trimtab.connections.HttpClients;
+import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.PolicyDecision;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.model.TargetId;
+import java.io.IOException;
+import java.net.SocketException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpTimeoutException;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Asks an Open Policy Agent server about rights, and about changes. Thread-safe.

@@ -1,7 +1,5 @@
 package dev.trimtab.access.policy;
 
-import dev.trimtab.core.authz.Source;
-import dev.trimtab.engine.failure.FailureException;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import dev.trimtab.core.authz.Action;
@@ -10,6 +8,7 @@ import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.TargetId;

@@ -2,7 +2,9 @@ package dev.trimtab.access.oidc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.awaitility.Awaitility.await;
 
 import com.nimbusds.jwt.JWTClaimsSet;
 import dev.trimtab.access.identity.CredentialVerifier;
@@ -174,6 +176,19 @@ class ProviderTokensTest {
         identity(provider.token(claims -> claims.expirationTime(Date.from(START.plusSeconds(3600)))));
 
         assertThat(refusal(second)).isInstanceOf(Failure.Unauthenticated.class);
+    }
+
+    @Test
+    void tokenThatWasInUseEndsWithItsKey() {
+        String token = provider.token(claims -> claims.expirationTime(Date.from(START.plusSeconds(3600))));
+        identity(token);
+        provider.changeKey();
+        advance(Duration.ofSeconds(61));
+
+        await().untilAsserted(
+                        () -> assertThat(catchThrowable(() -> identity(token))).isNotNull());
+
+        assertThat(refusal(token)).isInstanceOf(Failure.Unauthenticated.class);
     }
 
     @Test

@@ -1,44 +1,36 @@
 package dev.trimtab.api.feature;
 
-import java.util.TreeSet;
-import java.util.ArrayList;
-import java.util.OptionalLong;
-import com.google.common.collect.HashMultimap;
+import static dev.trimtab.engine.json.Jackson.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import static dev.trimtab.engine.json.Jackson.JSON;
-import dev.trimtab.engine.failure.FailureException;
-import dev.trimtab.engine.tree.TreeEdits;
-import dev.trimtab.engine.json.Visibility;
-import dev.trimtab.engine.json.JsonWriter;
-import dev.trimtab.engine.json.Leaves;
-import dev.trimtab.engine.schema.Annotations;
-import dev.trimtab.engine.schema.PathResolver;
-import dev.trimtab.engine.schema.Instance;
-import dev.trimtab.engine.tree.Edit;
-import dev.trimtab.model.PathElement;
-import dev.trimtab.model.Path;
-import dev.trimtab.engine.schema.LoadedModel;
-import dev.trimtab.core.command.TargetChange;
-import dev.trimtab.core.target.TargetSnapshot;
-import dev.trimtab.core.log.history.HistoryFilter;
-import dev.trimtab.core.log.history.History;
-import dev.trimtab.core.authz.Principal;
-import dev.trimtab.core.authz.Check;
-import dev.trimtab.core.admission.Write;
-import dev.trimtab.core.admission.Verdict;
-import dev.trimtab.core.admission.RulePaths;
-import dev.trimtab.core.admission.AdmissionCheck;
-import java.util.stream.Collectors;
-import java.util.Set;
-import java.util.Optional;
-import java.util.List;
-import java.util.HashSet;
-import java.time.InstantSource;
-import java.time.Instant;
-import java.time.Duration;
-import com.google.common.collect.TreeMultimap;
+import com.google.common.collect.HashMultimap;
 import com.google.common.collect.SetMultimap;
+import dev.trimtab.core.admission.AdmissionCheck;
+import dev.trimtab.core.admission.RulePaths;
+import dev.trimtab.core.admission.Verdict;
+import dev.trimtab.core.admission.Write;
+import dev.trimtab.core.authz.Check;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.command.TargetChange;
+import dev.trimtab.core.log.history.History;
+import dev.trimtab.core.log.history.HistoryFilter;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.schema.Annotations;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.PathElement;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Names the accounts that have lately written a path which a migration takes away. Refuses nothing. */
 record RecentWriters(History history, InstantSource clock) implements AdmissionCheck {
@@ -66,7 +58,9 @@ record RecentWriters(History history, InstantSource clock) implements AdmissionC
             History.Page page = history.pageWithEdits(reader, filter, before.getAsLong(), History.PAGE_MAX);
             for (History.Entry entry : page.entries()) {
                 TargetChange change = entry.transaction().targets().get(target.target());
-                if (change != null && change.migrated().isEmpty() && change.model().equals(target.model().id())) {
+                if (change != null
+                        && change.migrated().isEmpty()
+                        && change.model().equals(target.model().id())) {
                     Set<Path> own = written.get(entry.transaction().principal());
                     change.requestedEdits().forEach(edit -> addNodes(edit, own));
                 }
@@ -83,7 +77,8 @@ record RecentWriters(History history, InstantSource clock) implements AdmissionC
             }
         });
         if (before.isPresent()) {
-            warnings.add("Only the newest transactions were searched for accounts that write paths which " + next.id() + " lacks.");
+            warnings.add("Only the newest transactions were searched for accounts that write paths which " + next.id()
+                    + " lacks.");
         }
         return warnings;
     }

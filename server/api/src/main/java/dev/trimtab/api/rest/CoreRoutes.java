@@ -267,7 +267,11 @@ final class CoreRoutes {
         routes.handle(
                 TransactionsApi.MIGRATE_TARGETS,
                 new MigrationResource(
-                        services.kernel().reads(), services.kernel().transactions(), services.kernel().models(), changes, codec)::post);
+                        services.kernel().reads(),
+                        services.kernel().transactions(),
+                        services.kernel().models(),
+                        changes,
+                        codec)::post);
         var past = new PastResource(
                 services.past(), services.kernel().reads(), api.configurations().devices());
         routes.answer(TransactionsApi.GET_DIFFERENCE, past::difference);

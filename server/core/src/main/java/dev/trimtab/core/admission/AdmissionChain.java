@@ -1,8 +1,5 @@
 package dev.trimtab.core.admission;
 
-import dev.trimtab.core.command.MistakesException;
-import dev.trimtab.core.command.Mistake;
-import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.Source;
@@ -12,6 +9,8 @@ import dev.trimtab.core.candidate.Catalogs;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Diversion;
+import dev.trimtab.core.command.Mistake;
+import dev.trimtab.core.command.MistakesException;
 import dev.trimtab.core.command.Objection;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.RecordChangedException;
@@ -20,6 +19,7 @@ import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.RecordChange;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
@@ -163,7 +163,8 @@ public final class AdmissionChain {
     /** As {@link AdmissionCheck#disturbedBy}, for all checks. */
     public List<String> disturbedBy(Principal reader, TargetId target, LoadedModel next) {
         return targets.findLoaded(target).stream()
-                .flatMap(view -> checks.stream().flatMap(check -> check.disturbedBy(reader, view.snapshot(), next).stream()))
+                .flatMap(view ->
+                        checks.stream().flatMap(check -> check.disturbedBy(reader, view.snapshot(), next).stream()))
                 .map(text -> target + ": " + text)
                 .toList();
     }
@@ -172,7 +173,8 @@ public final class AdmissionChain {
     public List<Mistake> brokenRules(Candidate candidate, @Nullable NormalizedNode system, Instant now) {
         var write = new Write(candidate, candidate.pending().command().source(), system, now, targets, List.of());
         return checks.stream()
-                .filter(check -> check.place() == Check.RULE_PATHS && write.source().mustPass(check.place()))
+                .filter(check ->
+                        check.place() == Check.RULE_PATHS && write.source().mustPass(check.place()))
                 .flatMap(check -> ask(check, write) instanceof Verdict.Deny(MistakesException refusal)
                         ? refusal.mistakes().stream()
                         : Stream.empty())

@@ -1,6 +1,5 @@
 package dev.trimtab.core.admission;
 
-import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.DestructiveEffect;
@@ -8,6 +7,7 @@ import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;

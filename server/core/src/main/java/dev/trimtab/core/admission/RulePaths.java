@@ -1,18 +1,18 @@
 package dev.trimtab.core.admission;
 
-import dev.trimtab.model.PathElement;
+import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.SchemaAction;
 import dev.trimtab.engine.schema.SchemaNode;
-import dev.trimtab.engine.schema.LoadedModel;
-import java.util.stream.Stream;
-import java.util.List;
-import java.util.Comparator;
-import java.util.Collection;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.PathElement;
 import dev.trimtab.model.TargetId;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.stream.Stream;
 
 /**
  * The paths of one rule, such as a role or a loop.

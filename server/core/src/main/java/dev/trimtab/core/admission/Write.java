@@ -1,6 +1,5 @@
 package dev.trimtab.core.admission;
 
-import java.util.stream.Stream;
 import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.candidate.Candidate;
 import dev.trimtab.core.command.Command;
@@ -23,6 +22,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 

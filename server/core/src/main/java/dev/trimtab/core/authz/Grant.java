@@ -1,10 +1,10 @@
 package dev.trimtab.core.authz;
 
-import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.core.authz.PathRule.Effect;
 import dev.trimtab.core.authz.PolicyDecision.Access;
 import dev.trimtab.engine.schema.CanonicalPaths;
 import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +41,9 @@ public record Grant(String role, String through, List<PathRule> rules) {
 
     /** Whether it denies only nodes that a model lacks. */
     boolean covers(LoadedModel model) {
-        return rules.stream().anyMatch(rule -> rule.effect() == Effect.ALLOW && rule.path().isRoot())
+        return rules.stream()
+                        .anyMatch(rule ->
+                                rule.effect() == Effect.ALLOW && rule.path().isRoot())
                 && rules.stream()
                         .filter(rule -> rule.effect() == Effect.DENY)
                         .noneMatch(rule -> mayName(model.root(), rule.path()));

@@ -66,7 +66,9 @@ public final class PolicyDecision {
         return isEverything
                 ? this
                 : new PolicyDecision(
-                        grants.stream().map(grant -> grant.withCanonicalKeys(model)).toList(),
+                        grants.stream()
+                                .map(grant -> grant.withCanonicalKeys(model))
+                                .toList(),
                         false,
                         grants.stream().anyMatch(grant -> grant.covers(model)),
                         null);
@@ -79,7 +81,9 @@ public final class PolicyDecision {
 
     /** The same for a reader, who has no access to a path with a secret key that is not revealed. The nodes above it keep theirs. */
     public PolicyDecision withoutSecretKeys(SchemaNode root, PolicyDecision revealed) {
-        return revealed.isEverything ? this : new PolicyDecision(grants, isEverything, coversModel, new Secrets(root, revealed));
+        return revealed.isEverything
+                ? this
+                : new PolicyDecision(grants, isEverything, coversModel, new Secrets(root, revealed));
     }
 
     /** Whether a path has a secret key that the reader may not see. */

@@ -1,7 +1,5 @@
 package dev.trimtab.core.candidate;
 
-import dev.trimtab.model.ValueSource;
-import java.util.stream.Stream;
 import dev.trimtab.core.port.plugin.Plugins;
 import dev.trimtab.core.target.ModelSettings;
 import dev.trimtab.core.target.Models;
@@ -12,9 +10,11 @@ import dev.trimtab.model.MigrationPlan;
 import dev.trimtab.model.MigrationRule;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.ValueSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The migrations that plugins bring, and those that models declare with {@code move} and {@code fill}. Thread-safe. Source: ADR 218. */
 public final class KnownMigrations implements MigrationPath.Migrations {
@@ -81,7 +81,9 @@ public final class KnownMigrations implements MigrationPath.Migrations {
         try {
             return new MigrationRule.Default(
                     Path.parse(fill.path()),
-                    fill.value().equals("{target}") ? new ValueSource.TargetName() : new ValueSource.Constant(fill.value()),
+                    fill.value().equals("{target}")
+                            ? new ValueSource.TargetName()
+                            : new ValueSource.Constant(fill.value()),
                     "the new version declares this value");
         } catch (IllegalArgumentException e) {
             throw new Failure.FailedPrecondition("the path " + fill.path() + " of a fill is wrong: " + e.getMessage())

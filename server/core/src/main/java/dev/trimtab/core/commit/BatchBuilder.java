@@ -62,7 +62,8 @@ final class BatchBuilder {
         expect(more);
         try {
             return threads.submit( // without the lock, which that thread needs first
-                    () -> ScopedValue.where(Write.LETS_OTHERS_PASS, this::leaveAside).run(this::run));
+                    () -> ScopedValue.where(Write.LETS_OTHERS_PASS, this::leaveAside)
+                            .run(this::run));
         } catch (OutOfMemoryError e) {
             dropExpected();
             throw e;

@@ -1,21 +1,18 @@
 package dev.trimtab.core.commit;
 
-import org.jspecify.annotations.Nullable;
-import dev.trimtab.core.candidate.Mistakes;
-import dev.trimtab.core.command.MistakesException;
-import dev.trimtab.core.command.Mistake;
-import java.util.ArrayList;
-import java.util.List;
 import dev.trimtab.core.admission.AdmissionChain;
 import dev.trimtab.core.candidate.Attempt;
 import dev.trimtab.core.candidate.Candidate;
 import dev.trimtab.core.candidate.CandidateBuilder;
 import dev.trimtab.core.candidate.Catalogs;
+import dev.trimtab.core.candidate.Mistakes;
 import dev.trimtab.core.candidate.PendingCommand;
 import dev.trimtab.core.candidate.UnansweredException;
 import dev.trimtab.core.candidate.WorkingTrees;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Lineage;
+import dev.trimtab.core.command.Mistake;
+import dev.trimtab.core.command.MistakesException;
 import dev.trimtab.core.command.Objection;
 import dev.trimtab.core.command.RecordChangedException;
 import dev.trimtab.engine.failure.Failure;
@@ -23,10 +20,13 @@ import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.TargetId;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /** The threads that build candidates; they are no virtual ones, which would let nobody else run while a large change is built. */

@@ -1,12 +1,12 @@
 package dev.trimtab.core.log;
 
-import dev.trimtab.model.Path;
-import dev.trimtab.core.authz.BackendText;
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
-import java.util.List;
-import com.google.common.collect.Lists;
 import com.google.common.base.Splitter;
+import com.google.common.collect.Lists;
+import dev.trimtab.core.authz.BackendText;
+import dev.trimtab.model.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The stored text of a result: its message, and then the path and the words of each reason. A node of an earlier release can read that. */
 record StoredReasons(String message, List<BackendText> reasons) {
@@ -19,7 +19,8 @@ record StoredReasons(String message, List<BackendText> reasons) {
         }
         return Stream.concat(
                         Stream.of(result.message()),
-                        result.reasons().stream().flatMap(one -> Stream.of(one.about().toString(), one.words())))
+                        result.reasons().stream()
+                                .flatMap(one -> Stream.of(one.about().toString(), one.words())))
                 .map(part -> part.replace(SEPARATOR, " "))
                 .collect(Collectors.joining(SEPARATOR));
     }

@@ -1,18 +1,17 @@
 package dev.trimtab.core.log;
 
-import java.util.stream.Collectors;
-import java.util.List;
-import dev.trimtab.core.authz.BackendText;
 import com.google.common.base.Splitter;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
+import dev.trimtab.core.authz.BackendText;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
-import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -95,7 +94,8 @@ public record TargetResult(
         reasons = reasons.isEmpty()
                 ? List.of()
                 : reasons.stream()
-                        .filter(one -> one.about().toString().length() + one.words().length() <= MESSAGE_MAX)
+                        .filter(one ->
+                                one.about().toString().length() + one.words().length() <= MESSAGE_MAX)
                         .limit(REASONS_MAX)
                         .toList();
     }
@@ -116,12 +116,14 @@ public record TargetResult(
 
     /** Returns this result with other revisions that it does not answer for. */
     public TargetResult skipping(Skipped revisions) {
-        return new TargetResult(backend, index, revision, status, time, message, revisions, undoneBy, isIsolated, reasons);
+        return new TargetResult(
+                backend, index, revision, status, time, message, revisions, undoneBy, isIsolated, reasons);
     }
 
     /** Returns this result for a transaction that another one has undone. */
     public TargetResult undoneBy(long transaction) {
-        return new TargetResult(backend, index, revision, status, time, message, skipped, transaction, isIsolated, reasons);
+        return new TargetResult(
+                backend, index, revision, status, time, message, skipped, transaction, isIsolated, reasons);
     }
 
     /** Returns this result for its transaction alone. */
@@ -136,7 +138,8 @@ public record TargetResult(
 
     /** Returns this result with another message, and with no reasons for single entries. */
     public TargetResult saying(String other) {
-        return new TargetResult(backend, index, revision, status, time, other, skipped, undoneBy, isIsolated, List.of());
+        return new TargetResult(
+                backend, index, revision, status, time, other, skipped, undoneBy, isIsolated, List.of());
     }
 
     /** The message may name any value of the target, whoever made the change. Other readers get the reasons for their own entries. */

@@ -14,7 +14,17 @@ import java.util.function.Predicate;
  * @param readsAll by the name of a target
  */
 record TargetStatusVisibility(Visibility ofSystem, Predicate<String> readsAll) implements Visibility {
-    private static final Set<String> NAMING_NODES = Set.of("about", "left-behind", "set-aside", "last-error", "reason", "text", "not-imported", "subscription-error", "unsaved", "no-events");
+    private static final Set<String> NAMING_NODES = Set.of(
+            "about",
+            "left-behind",
+            "set-aside",
+            "last-error",
+            "reason",
+            "text",
+            "not-imported",
+            "subscription-error",
+            "unsaved",
+            "no-events");
     private static final RulePattern STATUS = new RulePattern(TargetCatalog.TARGETS.child("state"));
 
     @Override

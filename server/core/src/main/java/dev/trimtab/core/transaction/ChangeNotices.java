@@ -43,12 +43,16 @@ record ChangeNotices(Targets targets, AdmissionChain admission, DestructiveEffec
                 .toList();
         return of(command.principal(), rendered, changes, command.isUndoAtBackends())
                 .withWarnings(ofWholeTargets(command.principal(), parts))
-                .withWarnings(parts.values().stream()
-                        .filter(part -> part.migrated().isPresent())
-                        .flatMap(part -> admission
-                                .disturbedBy(command.principal(), part.tree().target(), part.tree().served().model())
-                                .stream())
-                        .toList());
+                .withWarnings(
+                        parts.values().stream()
+                                .filter(part -> part.migrated().isPresent())
+                                .flatMap(part -> admission
+                                        .disturbedBy(
+                                                command.principal(),
+                                                part.tree().target(),
+                                                part.tree().served().model())
+                                        .stream())
+                                .toList());
     }
 
     /** No adapter previews a target that is added or removed. */

@@ -1,10 +1,10 @@
 package dev.trimtab.southbound.apply;
 
-import dev.trimtab.model.Path;
 import dev.trimtab.core.authz.BackendText;
 import dev.trimtab.core.log.Skipped;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.southbound.plan.route.Backlog;
 import dev.trimtab.southbound.plan.route.Goal;

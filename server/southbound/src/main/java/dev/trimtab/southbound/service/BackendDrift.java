@@ -1,7 +1,7 @@
 package dev.trimtab.southbound.service;
 
-import dev.trimtab.core.authz.BackendText;
 import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.BackendText;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.TargetChange;
@@ -127,7 +127,9 @@ public record BackendDrift(Backends backends, ReadService reads) {
                     return new VisibleDrift(
                             one.backend(),
                             one.drift().map(Drift::checked),
-                            BackendText.isFor(visibility, Path.ROOT) ? visible.view().snapshot().masked(one.reason()) : "",
+                            BackendText.isFor(visibility, Path.ROOT)
+                                    ? visible.view().snapshot().masked(one.reason())
+                                    : "",
                             edits,
                             found.count() > found.edits().size() + found.unfit().size(),
                             edits.size() < found.edits().size() + found.unfit().size(),

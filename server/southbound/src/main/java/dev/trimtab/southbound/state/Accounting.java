@@ -1,9 +1,9 @@
 package dev.trimtab.southbound.state;
 
-import dev.trimtab.core.authz.BackendText;
 import static dev.trimtab.engine.json.Jackson.JSON;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.core.authz.BackendText;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Value;
 import dev.trimtab.southbound.backend.Backend;

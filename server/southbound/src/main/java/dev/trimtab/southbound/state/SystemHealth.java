@@ -96,7 +96,7 @@ public record SystemHealth(
                 told.path(LEFT_BEHIND).valueStream().map(JsonNode::asText).toList(),
                 alarms(told.path(ALARM)),
                 told.path("other-target").asText(),
- told.path(ABOUT).valueStream().map(JsonNode::asText).toList());
+                told.path(ABOUT).valueStream().map(JsonNode::asText).toList());
     }
 
     /** Whether the adapter's identity check has found another system at this address. */

@@ -161,7 +161,8 @@ class BackendLoopTest {
     }
 
     private void report(SystemHealth.Status status) {
-        step(new Event.SystemsReported(List.of(new SystemHealth("core", status, Map.of(), List.of(), List.of(), "", List.of()))));
+        step(new Event.SystemsReported(
+                List.of(new SystemHealth("core", status, Map.of(), List.of(), List.of(), "", List.of()))));
     }
 
     /** Ends the comparison that has been asked for, without a difference. */

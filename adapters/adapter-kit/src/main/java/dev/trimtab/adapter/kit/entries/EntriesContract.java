@@ -35,7 +35,7 @@ public final class EntriesContract {
         this.call = new Call(
                 new TargetId("contract"),
                 Stream.of(parents).map(EntriesContract::object).toList(),
- object("{}"));
+                object("{}"));
     }
 
     /**

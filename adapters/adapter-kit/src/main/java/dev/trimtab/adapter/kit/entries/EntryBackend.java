@@ -1,6 +1,5 @@
 package dev.trimtab.adapter.kit.entries;
 
-import dev.trimtab.engine.schema.SchemaAction;
 import static dev.trimtab.engine.json.Jackson.JSON;
 import static java.util.Objects.requireNonNull;
 
@@ -23,6 +22,7 @@ import dev.trimtab.adapter.kit.Remark;
 import dev.trimtab.adapter.kit.entries.EntryModel.Shape;
 import dev.trimtab.adapter.kit.objects.WantedObject;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.schema.SchemaAction;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.model.TargetId;
@@ -193,7 +193,8 @@ record EntryBackend(EntryEngine engine, EntryModel model, Runnable onClose) impl
     }
 
     private JsonNode outputs(Shape shape, AdapterAction.Call call) throws BackendException {
-        ObjectNode outputs = engine.client(call.target()).system.outputs.of(own(shape, call).key());
+        ObjectNode outputs =
+                engine.client(call.target()).system.outputs.of(own(shape, call).key());
         if (outputs.isEmpty()) {
             throw new BackendRefusedException("the adapter has handed back no outputs for this entry");
         }

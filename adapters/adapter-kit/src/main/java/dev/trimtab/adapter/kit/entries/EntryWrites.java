@@ -303,7 +303,8 @@ final class EntryWrites {
                 sent.put(key, new Sent(null, entry, clock.instant(), false));
             } else if (entry != null && isOverdue(earlier, LISTING)) {
                 sent.remove(key);
-                throw system.refusal(key, "the system has accepted the deletion, but still lists the entry after two minutes");
+                throw system.refusal(
+                        key, "the system has accepted the deletion, but still lists the entry after two minutes");
             }
             isReadBack = false;
             keys.add(key);

@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.adapter.kit.BackendException;
-import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.entries.EntryModel.Shape;
 import dev.trimtab.adapter.kit.objects.ClientContext;
@@ -41,7 +40,9 @@ record NewEntries(TargetSystem system, ClientContext context) {
     /** Refuses a name that the system may take for that of another entry. */
     void requireOwnName(Shape shape, ObjectKey key) throws BackendException {
         if (!lookAlikes(shape, key).isEmpty()) {
-            throw system.refusal(key, "the system has an entry with a very similar name, and may take both for the same."
+            throw system.refusal(
+                    key,
+                    "the system has an entry with a very similar name, and may take both for the same."
                             + " Choose another name, or give the adapter a normaliser");
         }
     }

@@ -1,20 +1,21 @@
 package dev.trimtab.adapter.kit.entries;
 
-import dev.trimtab.model.TargetId;
-import dev.trimtab.adapter.kit.objects.ObjectKey;
-import dev.trimtab.adapter.kit.BackendUnavailableException;
-import dev.trimtab.adapter.kit.BackendRefusedException;
-import dev.trimtab.adapter.kit.BackendException;
-import dev.trimtab.adapter.kit.Storage;
-import org.jspecify.annotations.Nullable;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Map;
-import java.util.HashMap;
-import java.util.Collections;
-import java.io.UncheckedIOException;
-import java.io.IOException;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import static dev.trimtab.engine.json.Jackson.JSON;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.adapter.kit.BackendRefusedException;
+import dev.trimtab.adapter.kit.BackendUnavailableException;
+import dev.trimtab.adapter.kit.Storage;
+import dev.trimtab.adapter.kit.objects.ObjectKey;
+import dev.trimtab.model.TargetId;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /** What the functions have handed back for the entries of one target. These are secrets, and only the action {@code outputs} gives them. Thread-safe. */
 final class Outputs {

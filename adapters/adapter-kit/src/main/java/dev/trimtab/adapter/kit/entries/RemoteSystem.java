@@ -149,7 +149,7 @@ public final class RemoteSystem implements EntrySystem {
         }
         return switch (answer.getFailureCase()) {
             case FAILURE_NOT_SET -> answer;
-            case REFUSAL -> 
+            case REFUSAL ->
                 throw answer.getIsWorded()
                         ? BackendRefusedException.worded(answer.getRefusal())
                         : new BackendRefusedException(answer.getRefusal());

@@ -1,16 +1,16 @@
 package dev.trimtab.adapter.kit.entries;
 
-import dev.trimtab.adapter.kit.BackendUnavailableException;
-import java.io.UncheckedIOException;
-import java.io.IOException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Multimaps;
 import dev.trimtab.adapter.kit.BackendRefusedException;
+import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.objects.ObjectKey;
 import dev.trimtab.adapter.kit.objects.WantedObject;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;

@@ -1,16 +1,16 @@
 package dev.trimtab.adapter.kit.entries;
 
-import dev.trimtab.adapter.kit.Remark;
-import com.google.common.cache.CacheBuilder;
-import com.google.common.cache.Cache;
 import static dev.trimtab.engine.json.Jackson.JSON;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
+import dev.trimtab.adapter.kit.Remark;
 import dev.trimtab.adapter.kit.entries.EntryModel.Shape;
 import dev.trimtab.adapter.kit.objects.ClientContext;
 import dev.trimtab.adapter.kit.objects.ObjectKey;
@@ -44,7 +44,8 @@ final class TargetSystem {
     private final Shared shared;
 
     /** The last worded refusal of each node. */
-    private final Cache<Path, String> worded = CacheBuilder.newBuilder().maximumSize(5000).build();
+    private final Cache<Path, String> worded =
+            CacheBuilder.newBuilder().maximumSize(5000).build();
 
     private final ClientContext context;
     private final BooleanSupplier isConnected;
@@ -306,11 +307,14 @@ final class TargetSystem {
     Remark atItsNode(Remark remark) {
         String name = remark.path() + ": ";
         String known = worded.getIfPresent(remark.path());
-        if (known != null && known.startsWith(name) && Remark.refused(remark.path(), remark.reason(), known).equals(remark)) {
+        if (known != null
+                && known.startsWith(name)
+                && Remark.refused(remark.path(), remark.reason(), known).equals(remark)) {
             return remark.worded(known.substring(name.length()));
         }
         return remark.message().startsWith(name)
-                ? Remark.refused(remark.path(), remark.reason(), remark.message().substring(name.length()))
+                ? Remark.refused(
+                        remark.path(), remark.reason(), remark.message().substring(name.length()))
                 : remark;
     }
 

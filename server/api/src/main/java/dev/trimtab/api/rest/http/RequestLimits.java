@@ -1,12 +1,12 @@
 package dev.trimtab.api.rest.http;
 
-import io.javalin.http.HandlerType;
-import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.api.memory.OpenRequest;
 import dev.trimtab.api.memory.RequestMemory;
+import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.engine.memory.WorkingMemory;
 import io.javalin.http.Context;
+import io.javalin.http.HandlerType;
 
 /** What bounds the requests of one user: their rate, and the memory that they hold. */
 public record RequestLimits(RequestRate rate, RequestMemory memory) {
@@ -18,10 +18,12 @@ public record RequestLimits(RequestRate rate, RequestMemory memory) {
         rate.count(principal.subject());
         BodyMemory.isOf(ctx, principal.subject());
         try (var request = new OpenRequest(memory, principal.subject(), OPEN_BYTES)) {
-            var _ = ScopedValue.where(WorkingMemory.OF_REQUEST, request).where(Authorizer.ONLY_LOOKS, ctx.method().equals(HandlerType.GET)).call(() -> {
-                handler.handle(ctx, principal);
-                return ctx;
-            });
+            var _ = ScopedValue.where(WorkingMemory.OF_REQUEST, request)
+                    .where(Authorizer.ONLY_LOOKS, ctx.method().equals(HandlerType.GET))
+                    .call(() -> {
+                        handler.handle(ctx, principal);
+                        return ctx;
+                    });
         }
     }
 }

@@ -1,10 +1,5 @@
 package dev.trimtab.api.rest.model;
 
-import dev.trimtab.core.target.Models;
-import dev.trimtab.contract.Dtos;
-import java.util.stream.Stream;
-import dev.trimtab.engine.failure.Failure;
-import dev.trimtab.core.command.MistakesException;
 import static dev.trimtab.contract.Dtos.each;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -19,6 +14,7 @@ import dev.trimtab.api.rest.transaction.ChangeCodec;
 import dev.trimtab.changes.Change;
 import dev.trimtab.changes.ChangeService;
 import dev.trimtab.changes.Options;
+import dev.trimtab.contract.Dtos;
 import dev.trimtab.contract.Member;
 import dev.trimtab.contract.common.ApiChangeDto;
 import dev.trimtab.contract.transactions.MigrationDto;
@@ -27,11 +23,14 @@ import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.DestructiveEffect;
+import dev.trimtab.core.command.MistakesException;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.read.ReadService;
+import dev.trimtab.core.target.Models;
 import dev.trimtab.core.target.catalog.TargetOperations;
 import dev.trimtab.core.transaction.TransactionService;
+import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.ModelId;
@@ -41,6 +40,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Gives targets another version of their model, and migrates their configurations: POST of {@code /api/v1/migrations}.
@@ -76,7 +76,10 @@ public record MigrationResource(
         for (TargetId target : wanted.targets()) {
             ObjectNode entry = list.addObject().put("target", target.value());
             try {
-                ServedModel from = reads.read(call.principal(), Action.READ, target).view().snapshot().served();
+                ServedModel from = reads.read(call.principal(), Action.READ, target)
+                        .view()
+                        .snapshot()
+                        .served();
                 ModelId to = ModelEntryResource.id(from.id().name(), wanted.version());
                 addMoves(entry, from, to);
                 var operations = List.of(TargetOperations.migrate(target, wanted.version()));

@@ -1,7 +1,7 @@
 package dev.trimtab.api.rest.node;
 
-import dev.trimtab.core.authz.BackendText;
 import com.google.common.base.Ascii;
+import dev.trimtab.core.authz.BackendText;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.schema.Content;

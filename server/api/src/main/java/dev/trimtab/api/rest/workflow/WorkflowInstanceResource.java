@@ -33,7 +33,10 @@ public record WorkflowInstanceResource(Workflows workflows) {
     public WorkflowInstanceDto get(Call<?> call) {
         Instance instance = workflows.show(call.principal(), call.param("id"));
         WorkflowInstanceDto whole = whole(instance);
-        return workflows.anyInstance(instance.id()).filter(all -> workflows.isVisible(call.principal(), all)).isPresent()
+        return workflows
+                        .anyInstance(instance.id())
+                        .filter(all -> workflows.isVisible(call.principal(), all))
+                        .isPresent()
                 ? whole
                 : whole.withTasks(List.of()).withInput(null).withOutput(null);
     }

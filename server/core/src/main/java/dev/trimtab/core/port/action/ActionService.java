@@ -1,6 +1,5 @@
 package dev.trimtab.core.port.action;
 
-import dev.trimtab.core.authz.Source;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.core.admission.AdmissionChain;
 import dev.trimtab.core.admission.Call;
@@ -9,6 +8,7 @@ import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.port.audit.Audit;
@@ -173,7 +173,9 @@ public final class ActionService {
                 path);
         if (!mayCall(principal, target, place)) {
             throw new Failure.Denied(principal.subject() + " may not call " + place.path() + " of target " + target
-                    + (place.action().givesOutputs() ? ": outputs are for the users and programs that may write their entry" : ""))
+                            + (place.action().givesOutputs()
+                                    ? ": outputs are for the users and programs that may write their entry"
+                                    : ""))
                     .asException();
         }
         admission.require(new Control(Control.Kind.CALL, principal, principal.subject(), Duration.ZERO));
@@ -252,7 +254,9 @@ public final class ActionService {
                 .map(VisibleTarget::view)
                 .filter(view -> view.model().equals(place.visible().model()))
                 .orElse(place.visible().view());
-        Visibility shown = place.action().givesOutputs() ? Visibility.ALL : authorizer.visibility(PolicyDecision.EVERYTHING, principal, target, schema);
+        Visibility shown = place.action().givesOutputs()
+                ? Visibility.ALL
+                : authorizer.visibility(PolicyDecision.EVERYTHING, principal, target, schema);
         try {
             return place.checked(schema, new Value.Json(json, false), now, strict, shown);
         } catch (FailureException e) {

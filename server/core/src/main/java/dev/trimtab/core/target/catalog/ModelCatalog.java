@@ -72,7 +72,12 @@ public final class ModelCatalog {
     public Optional<ModelSettings> find(ModelId id, @Nullable NormalizedNode root) {
         return list.find(keys(id), root)
                 .map(leaves -> new ModelSettings(
-                        description(id, leaves), plugin(leaves), secrets(leaves), waivers(leaves), moves(leaves), fills(leaves)));
+                        description(id, leaves),
+                        plugin(leaves),
+                        secrets(leaves),
+                        waivers(leaves),
+                        moves(leaves),
+                        fills(leaves)));
     }
 
     private static Map<String, String> waivers(Map<Path, List<String>> leaves) {

@@ -60,7 +60,10 @@ public final class ModelOperations {
     }
 
     private static ObjectNode members(
-            SecretPaths secrets, Map<String, String> waivers, List<ModelSettings.Move> moves, List<ModelSettings.Fill> fills) {
+            SecretPaths secrets,
+            Map<String, String> waivers,
+            List<ModelSettings.Move> moves,
+            List<ModelSettings.Fill> fills) {
         ObjectNode members = JsonNodeFactory.instance.objectNode();
         members.put("default-secrets", secrets.hasDefaults());
         secrets.secret().stream()

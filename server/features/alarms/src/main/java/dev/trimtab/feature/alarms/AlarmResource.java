@@ -1,6 +1,5 @@
 package dev.trimtab.feature.alarms;
 
-import dev.trimtab.core.authz.BackendText;
 import dev.trimtab.access.policy.AlarmRights;
 import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.Json;
@@ -12,6 +11,7 @@ import dev.trimtab.contract.alarms.AlarmsDto;
 import dev.trimtab.contract.alarms.SimilarAlarmsDto;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.BackendText;
 import dev.trimtab.core.port.alarm.AlarmId;
 import dev.trimtab.core.port.alarm.Resource;
 import dev.trimtab.core.port.alarm.Severity;

@@ -1,17 +1,17 @@
 package dev.trimtab.feature.approvals;
 
-import java.util.stream.Stream;
-import dev.trimtab.core.runtime.controller.Controller;
-import dev.trimtab.core.port.alarm.AlarmSource;
-import dev.trimtab.feature.approvals.policy.AdmissionPolicy;
 import dev.trimtab.access.identity.People;
 import dev.trimtab.api.feature.Feature;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.feed.SystemSection;
+import dev.trimtab.core.port.alarm.AlarmSource;
+import dev.trimtab.core.runtime.controller.Controller;
+import dev.trimtab.feature.approvals.policy.AdmissionPolicy;
 import dev.trimtab.reviews.changerequest.ChangeRequests;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The rules and the policy of {@code /system/approvals}. The requests that they lead to belong to the core. See ADR 79. */
 public record ApprovalsFeature(Kernel kernel, ChangeRequests changeRequests, People people, AdmissionPolicy policy)

@@ -1,7 +1,5 @@
 package dev.trimtab.feature.approvals;
 
-import java.util.Optional;
-import dev.trimtab.feature.approvals.policy.AdmissionPolicy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,11 +9,13 @@ import dev.trimtab.core.authz.ProviderAccount;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.feature.approvals.policy.AdmissionPolicy;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.reviews.changerequest.ChangeRequest.Status;
 import dev.trimtab.reviews.changerequest.ChangeRequests;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -39,7 +39,8 @@ final class SamePersonTest {
                 List.of(platform -> new ApprovalsFeature(
                         platform.kernel(),
                         platform.changeRequests(),
-                        platform.base().identities().people(), new AdmissionPolicy(platform.kernel().targets(), Optional.empty()))));
+                        platform.base().identities().people(),
+                        new AdmissionPolicy(platform.kernel().targets(), Optional.empty()))));
         server.put(
                 "/system/v1.0.x/system/system/approvals/rule/all", "{'target':['probe'],'approver-group':['writers']}");
         requests = server.platform.changeRequests();

@@ -1,8 +1,5 @@
 package dev.trimtab.feature.loops;
 
-import dev.trimtab.engine.schema.LoadedModel;
-import dev.trimtab.core.target.TargetSnapshot;
-import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.admission.Verdict;
 import dev.trimtab.core.admission.Write;
@@ -11,7 +8,10 @@ import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.Source.Trait;
 import dev.trimtab.core.candidate.Candidate;
 import dev.trimtab.core.feed.SystemSection;
+import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.RecordChange;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.reviews.changeset.SubmittedSets;
@@ -25,7 +25,8 @@ import java.util.SortedMap;
 import java.util.stream.Collectors;
 
 /** Notes where others change the leaves of loops. To cancel a commit is to change them too. */
-record BackOffs(SystemSection<SortedMap<String, Loop>> section, MarkStore marks, Targets targets) implements AdmissionCheck {
+record BackOffs(SystemSection<SortedMap<String, Loop>> section, MarkStore marks, Targets targets)
+        implements AdmissionCheck {
     /** A back-off that is younger is not written again, so that many writes of one leaf cost few records. */
     private static final Duration BACK_OFF_PRECISION = Duration.ofSeconds(1);
 
@@ -56,7 +57,8 @@ record BackOffs(SystemSection<SortedMap<String, Loop>> section, MarkStore marks,
     @Override
     public List<String> disturbedBy(Principal reader, TargetSnapshot target, LoadedModel next) {
         return section.in(targets).values().stream()
-                .filter(loop -> loop.targets().contains(target.target()) && !loop.hold().isZero())
+                .filter(loop ->
+                        loop.targets().contains(target.target()) && !loop.hold().isZero())
                 .map(loop -> "The migration counts as a change of all values, so the loop " + loop.name()
                         + " leaves them alone for " + loop.hold().toSeconds() + " seconds.")
                 .toList();

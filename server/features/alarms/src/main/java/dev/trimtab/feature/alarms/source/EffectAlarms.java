@@ -1,6 +1,5 @@
 package dev.trimtab.feature.alarms.source;
 
-import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.core.feed.TargetChanges.Aspect;
 import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.feed.Targets;
@@ -12,6 +11,7 @@ import dev.trimtab.core.port.alarm.Findings;
 import dev.trimtab.core.port.alarm.Resource;
 import dev.trimtab.core.port.alarm.Severity;
 import dev.trimtab.core.read.DataNode;
+import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
@@ -79,13 +79,17 @@ public final class EffectAlarms implements AlarmSource {
 
     /** These alarms are at the entries, so that their owners may read them. */
     private void refusedEntries(TargetId target, Findings findings) {
-        targets.findLoaded(target).ifPresent(view -> backends.notInEffect(target).orElse(List.of()).stream()
-                .filter(remark -> remark.isWorded() && !SecretKeys.areIn(view.model().root(), remark.path()))
-                .limit(REFUSED_MAX)
-                .forEach(remark -> findings.raise(new Finding(
-                        ENTRY_REFUSED.at(Resource.of(target, remark.path())),
-                        Severity.MINOR,
-                        view.snapshot().masked(remark.path() + " of " + target + " is refused: " + remark.message().words())))));
+        targets.findLoaded(target)
+                .ifPresent(view -> backends.notInEffect(target).orElse(List.of()).stream()
+                        .filter(remark -> remark.isWorded()
+                                && !SecretKeys.areIn(view.model().root(), remark.path()))
+                        .limit(REFUSED_MAX)
+                        .forEach(remark -> findings.raise(new Finding(
+                                ENTRY_REFUSED.at(Resource.of(target, remark.path())),
+                                Severity.MINOR,
+                                view.snapshot()
+                                        .masked(remark.path() + " of " + target + " is refused: "
+                                                + remark.message().words())))));
     }
 
     /** A site whose core tells of its sessions has the alarm until the last outdated one ends, whatever the last change was. */

@@ -1,14 +1,14 @@
 package dev.trimtab.feature.approvals.policy;
 
-import dev.trimtab.core.feed.Targets;
-import dev.trimtab.core.feed.SystemSection;
-import dev.trimtab.core.runtime.controller.Controller;
-import dev.trimtab.core.port.alarm.AlarmSource;
-import dev.trimtab.core.admission.AdmissionCheck;
-import dev.trimtab.access.policy.OpaSettings;
 import dev.trimtab.access.policy.OpaServer;
-import java.util.Optional;
+import dev.trimtab.access.policy.OpaSettings;
+import dev.trimtab.core.admission.AdmissionCheck;
+import dev.trimtab.core.feed.SystemSection;
+import dev.trimtab.core.feed.Targets;
+import dev.trimtab.core.port.alarm.AlarmSource;
+import dev.trimtab.core.runtime.controller.Controller;
 import java.util.List;
+import java.util.Optional;
 
 /** The parts of the admission policy, for one leader. */
 public final class AdmissionPolicy {

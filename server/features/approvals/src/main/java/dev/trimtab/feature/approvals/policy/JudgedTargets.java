@@ -1,9 +1,9 @@
 package dev.trimtab.feature.approvals.policy;
 
-import dev.trimtab.core.target.catalog.RoleSettings;
-import dev.trimtab.model.TargetId;
 import dev.trimtab.core.feed.SystemSection;
 import dev.trimtab.core.feed.Targets;
+import dev.trimtab.core.target.catalog.RoleSettings;
+import dev.trimtab.model.TargetId;
 import java.util.Map;
 
 /** {@code /system/approvals/policy}. */

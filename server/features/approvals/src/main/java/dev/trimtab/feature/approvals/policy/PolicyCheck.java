@@ -1,28 +1,28 @@
 package dev.trimtab.feature.approvals.policy;
 
-import dev.trimtab.core.feed.Targets;
-import dev.trimtab.core.command.MistakesException;
-import dev.trimtab.core.command.Mistake;
-import dev.trimtab.engine.failure.FailureException;
-import dev.trimtab.engine.failure.Failure;
-import dev.trimtab.engine.schema.LoadedModel;
-import dev.trimtab.core.feed.SystemSection;
-import dev.trimtab.core.target.TargetLabels;
-import dev.trimtab.model.TargetId;
-import dev.trimtab.core.authz.Check;
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.access.policy.OpaServer;
+import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.admission.Verdict;
 import dev.trimtab.core.admission.Write;
-import dev.trimtab.core.admission.AdmissionCheck;
-import dev.trimtab.access.policy.OpaServer;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
-import java.util.UUID;
-import java.util.Optional;
-import java.util.Map;
-import java.util.List;
-import java.util.ArrayList;
+import dev.trimtab.core.authz.Check;
+import dev.trimtab.core.command.Mistake;
+import dev.trimtab.core.command.MistakesException;
+import dev.trimtab.core.feed.SystemSection;
+import dev.trimtab.core.feed.Targets;
+import dev.trimtab.core.target.TargetLabels;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.model.TargetId;
 import java.time.Duration;
-import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Has the team's rules judge each target's share of a change. */
 record PolicyCheck(SystemSection<JudgedTargets> section, Optional<OpaServer> opa, Targets targets)

@@ -1,45 +1,44 @@
 package dev.trimtab.feature.approvals.policy;
 
-import dev.trimtab.engine.schema.Existence;
-import dev.trimtab.model.Value;
-import java.math.BigDecimal;
-import java.util.Optional;
-import java.util.List;
+import static dev.trimtab.engine.json.Jackson.JSON;
 import static dev.trimtab.engine.json.JsonWriter.Options.STRICT;
-import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodeContainer;
-import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodes;
-import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
-import dev.trimtab.engine.failure.Failure;
-import dev.trimtab.engine.schema.SchemaNode;
-import dev.trimtab.engine.schema.Content;
-import dev.trimtab.engine.tree.TreeEdits;
-import dev.trimtab.engine.json.SecretKeys;
-import dev.trimtab.engine.json.Mask;
-import dev.trimtab.engine.json.Visibility;
-import dev.trimtab.engine.json.JsonWriter;
-import dev.trimtab.engine.json.Leaves;
-import dev.trimtab.engine.schema.Annotations;
-import dev.trimtab.engine.schema.PathResolver;
-import dev.trimtab.engine.schema.Instance;
-import dev.trimtab.engine.tree.Edit;
-import dev.trimtab.model.PathElement;
-import dev.trimtab.model.Path;
-import dev.trimtab.engine.schema.LoadedModel;
-import dev.trimtab.core.candidate.Candidate;
-import dev.trimtab.core.authz.Principal;
-import org.jspecify.annotations.Nullable;
-import java.util.stream.Collectors;
-import java.util.TreeSet;
-import java.util.Objects;
-import java.util.LinkedHashSet;
-import java.util.LinkedHashMap;
-import java.util.Set;
-import java.util.Map;
-import com.google.common.collect.Sets;
-import com.fasterxml.jackson.databind.util.RawValue;
+
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import static dev.trimtab.engine.json.Jackson.JSON;
+import com.fasterxml.jackson.databind.util.RawValue;
+import com.google.common.collect.Sets;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.candidate.Candidate;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.json.Leaves;
+import dev.trimtab.engine.json.Mask;
+import dev.trimtab.engine.json.SecretKeys;
+import dev.trimtab.engine.json.Visibility;
+import dev.trimtab.engine.schema.Annotations;
+import dev.trimtab.engine.schema.Existence;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.engine.tree.TreeEdits;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.PathElement;
+import dev.trimtab.model.Value;
+import java.math.BigDecimal;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodeContainer;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodes;
 
 /**
  * The policy's input for the change of one target. The head of {@code admission.rego} describes it.
@@ -93,8 +92,9 @@ final class PolicyInput {
                 addListsOf(leaf);
             }
             if (edits.size() > EDITS_MAX) {
-                throw new Failure.FailedPrecondition("the admission policy judges at most 100,000 changed values of target "
-                                + part.tree().target() + " at once; split the change")
+                throw new Failure.FailedPrecondition(
+                                "the admission policy judges at most 100,000 changed values of target "
+                                        + part.tree().target() + " at once; split the change")
                         .asException();
             }
         }
@@ -127,8 +127,13 @@ final class PolicyInput {
             leaves.put(at.path(), "{}");
         }
         Leaves.texts(at, node, STRICT, visibility, leaves::put, container -> leaves.put(container, "{}"));
-        Leaves.walk(at, node, STRICT, visibility, Existence.STORED, (path, _, value) -> number(value)
-                .ifPresent(json -> leaves.put(path, json)));
+        Leaves.walk(
+                at,
+                node,
+                STRICT,
+                visibility,
+                Existence.STORED,
+                (path, _, value) -> number(value).ifPresent(json -> leaves.put(path, json)));
         return leaves;
     }
 
@@ -150,7 +155,9 @@ final class PolicyInput {
         Path shown = SecretKeys.masked(model.root(), path);
         ObjectNode place = into.addObject()
                 .put("path", shown.toString())
-                .put("schema", shown.elements().stream().map(PathElement::name).collect(Collectors.joining("/", "/", "")));
+                .put(
+                        "schema",
+                        shown.elements().stream().map(PathElement::name).collect(Collectors.joining("/", "/", "")));
         ObjectNode keys = place.putObject("keys");
         shown.elements().stream()
                 .filter(element -> !element.keys().isEmpty())

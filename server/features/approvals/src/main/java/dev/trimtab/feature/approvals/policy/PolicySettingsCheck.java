@@ -1,16 +1,16 @@
 package dev.trimtab.feature.approvals.policy;
 
-import dev.trimtab.model.TargetId;
-import dev.trimtab.model.Violation;
-import dev.trimtab.model.Path;
-import dev.trimtab.core.feed.SystemSection;
-import dev.trimtab.core.authz.Check;
+import com.google.common.collect.Sets;
+import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.admission.Verdict;
 import dev.trimtab.core.admission.Write;
-import dev.trimtab.core.admission.AdmissionCheck;
-import com.google.common.collect.Sets;
-import java.util.List;
+import dev.trimtab.core.authz.Check;
+import dev.trimtab.core.feed.SystemSection;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.model.Violation;
 import java.util.ArrayList;
+import java.util.List;
 
 /** Whoever selects a target believes that it is judged, so it must exist, and the server must have an OPA to ask. */
 record PolicySettingsCheck(SystemSection<JudgedTargets> section, boolean hasOpa) implements AdmissionCheck {
@@ -37,7 +37,8 @@ record PolicySettingsCheck(SystemSection<JudgedTargets> section, boolean hasOpa)
                     "the admission policy needs an Open Policy Agent server; start Trimtab with the setting opa-url",
                     "opa-url-missing"));
         }
-        for (String name : Sets.difference(after.policy().targets(), before.policy().targets())) {
+        for (String name :
+                Sets.difference(after.policy().targets(), before.policy().targets())) {
             if (!exists(name, write)) {
                 violations.add(new Violation(
                         POLICY.child("target"), "policy", name, "there is no target " + name, "rule-without-effect"));

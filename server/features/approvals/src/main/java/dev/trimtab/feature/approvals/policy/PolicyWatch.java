@@ -1,20 +1,21 @@
 package dev.trimtab.feature.approvals.policy;
 
-import dev.trimtab.core.port.alarm.Severity;
-import dev.trimtab.core.port.alarm.Resource;
+import static dev.trimtab.engine.json.Jackson.JSON;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.access.policy.OpaServer;
+import dev.trimtab.core.port.alarm.AlarmSource;
+import dev.trimtab.core.port.alarm.AlarmType;
 import dev.trimtab.core.port.alarm.Finding;
 import dev.trimtab.core.port.alarm.Findings;
-import dev.trimtab.core.port.alarm.AlarmType;
-import dev.trimtab.core.port.alarm.AlarmSource;
+import dev.trimtab.core.port.alarm.Resource;
+import dev.trimtab.core.port.alarm.Severity;
 import dev.trimtab.core.runtime.controller.Controller;
-import dev.trimtab.access.policy.OpaServer;
-import java.util.function.BooleanSupplier;
-import java.util.Set;
-import java.util.Optional;
-import java.util.List;
 import java.time.Duration;
-import com.fasterxml.jackson.databind.JsonNode;
-import static dev.trimtab.engine.json.Jackson.JSON;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /** Asks Open Policy Agent every few seconds, so that the health and an alarm tell of an outage before a user meets it. Thread-safe. */
 final class PolicyWatch implements Controller, AlarmSource {

@@ -1,15 +1,15 @@
 package dev.trimtab.feature.approvals.policy;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.core.admission.Write;
 import dev.trimtab.core.port.alarm.Finding;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Violation;
-import dev.trimtab.model.Path;
-import dev.trimtab.core.admission.Write;
+import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.Set;
-import java.util.List;
-import com.fasterxml.jackson.databind.JsonNode;
 
 /** What the policy says about the change of one target. */
 record Ruling(List<Violation> denials, List<Write.Approval> approvals) {
@@ -31,7 +31,11 @@ record Ruling(List<Violation> denials, List<Write.Approval> approvals) {
             throw new IllegalArgumentException("'needs_approval' has more than " + APPROVALS_MAX + " elements");
         }
         return new Ruling(
-                elements(decision, "deny").limit(DENIALS_MAX).map(Ruling::denial).toList(), approvals);
+                elements(decision, "deny")
+                        .limit(DENIALS_MAX)
+                        .map(Ruling::denial)
+                        .toList(),
+                approvals);
     }
 
     private static Stream<JsonNode> elements(JsonNode decision, String name) {

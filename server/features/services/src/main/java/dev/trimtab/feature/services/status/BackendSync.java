@@ -1,6 +1,5 @@
 package dev.trimtab.feature.services.status;
 
-import dev.trimtab.model.Path;
 import dev.trimtab.claims.NodeKey;
 import dev.trimtab.claims.RenderInput;
 import dev.trimtab.core.feed.TargetView;
@@ -14,6 +13,7 @@ import dev.trimtab.core.target.catalog.TargetOperations;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.driver.SetAsideRecord;
 import dev.trimtab.southbound.records.PriorValues;
@@ -100,7 +100,8 @@ final class BackendSync {
                 told == Sync.PENDING || told == Sync.REFUSED || (sync.isSettled() && delivered() < Long.MAX_VALUE);
         List<OpenChanges.Open> open =
                 snapshot.filter(_ -> mayBeOpen).map(changes::upTo).orElse(List.of());
-        if (told == Sync.PENDING && (!open.isEmpty() || (applied(node) >= intended() && delivered() == Long.MAX_VALUE))) {
+        if (told == Sync.PENDING
+                && (!open.isEmpty() || (applied(node) >= intended() && delivered() == Long.MAX_VALUE))) {
             open = withUnready(open, new DataNode(node));
         }
         if (!open.isEmpty() && (sync != Status.REFUSED || open.stream().anyMatch(one -> one.status() == sync))) {
@@ -130,7 +131,8 @@ final class BackendSync {
         if (about.isEmpty() || (open.isEmpty() && about.contains(List.of()))) {
             return open;
         }
-        List<Path> nodes = about.stream().flatMap(List::stream).map(BackendSync::node).toList();
+        List<Path> nodes =
+                about.stream().flatMap(List::stream).map(BackendSync::node).toList();
         return Stream.concat(open.stream(), Stream.of(new OpenChanges.Open(Status.PENDING, -1, nodes)))
                 .toList();
     }
