@@ -69,7 +69,8 @@ final class WorkflowText {
                     waiting.forValue(),
                     waiting.since(),
                     Plain.part(" until {}", waiting.until()));
-            lines.addIf(waiting.question() != null, "question {}: {}", waiting.number(), waiting.question());
+            String question = waiting.question();
+            lines.addIf(question != null && !question.isEmpty(), "question {}: {}", waiting.number(), question);
         }
         WorkflowErrorDto error = instance.error();
         if (error != null) {

@@ -17,7 +17,7 @@ public record SelectedBackendsResource(SelectedTargets selected, BackendService 
         Principal principal = call.principal();
         return selected.page(call, false, SelectedTargets.COMPARED_AT_ONCE, target -> {
             DriftDto found = drift.compare(principal, target);
-            String outcome = !found.edits().isEmpty()
+            String outcome = !found.edits().isEmpty() || found.moreOr(false)
                     ? "differs"
                     : found.known() && found.unknownOrEmpty().isEmpty() ? "same" : "unknown";
             return new BackendOutcomeDto(target.value(), outcome).withDrift(found);
