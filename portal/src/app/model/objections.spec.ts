@@ -22,6 +22,12 @@ it('leaves a wrong setting at its field', () => {
   assert.deepEqual(findingsOf({ violations: [AT_FIELD], objections }), { violations: [AT_FIELD], denials: [] });
 });
 
+it('leaves what the policy denies at its field, unless it names no path', () => {
+  const objections: Objection[] = [{ check: 'policy', outcome: 'deny', detail: 'too large' }];
+  assert.deepEqual(findingsOf({ violations: [AT_FIELD], objections }), { violations: [AT_FIELD], denials: [] });
+  assert.deepEqual(findingsOf({ violations: [{ ...AT_FIELD, path: undefined }], objections }), { violations: [], denials: objections });
+});
+
 it('takes the first diversion, as the server does', () => {
   assert.equal(findingsOf({ violations: [], objections: [BRANCH, APPROVAL] }).diversion, BRANCH);
 });

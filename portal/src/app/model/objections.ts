@@ -17,7 +17,7 @@ export interface Findings {
 export function findingsOf({ violations, objections = [] }: { violations: Violation[]; objections?: Objection[] }): Findings {
   const denials = objections.filter(({ outcome }) => outcome === 'deny');
   if (!denials.length) return { violations, denials, diversion: objections[0] };
-  const isAboutValues = denials.every(({ check }) => check === 'settings') && violations.every(({ path }) => path);
+  const isAboutValues = denials.every(({ check }) => check === 'settings' || check === 'policy') && violations.every(({ path }) => path);
   return isAboutValues ? { violations, denials: [] } : { violations: [], denials };
 }
 
