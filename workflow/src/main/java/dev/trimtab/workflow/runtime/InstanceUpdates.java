@@ -66,7 +66,10 @@ public final class InstanceUpdates {
             newest = Math.max(newest, kept.record().version());
             if (kept.record().version() <= last) {
                 gone.remove(instance.id());
-            } else if (shown.apply(instance).orElse(null) instanceof Instance seen) {
+                continue;
+            }
+            Instance seen = shown.apply(instance).orElse(null);
+            if (seen != null) {
                 gone.remove(instance.id());
                 if (!isFirst || instance.ended() == null) {
                     news.add(new News.Changed(seen));

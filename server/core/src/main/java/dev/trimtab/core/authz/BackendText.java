@@ -16,7 +16,7 @@ public record BackendText(Path about, String words) {
         return new BackendText(Path.ROOT, words);
     }
 
-    /** @param reader the decision on reading the target */
+    /** Tells from the decision on reading the target whether a text about the path is for this reader. */
     public static boolean isFor(PolicyDecision reader, Path about) {
         return reader.allows(about) || (reader.coversModel() && !reader.hidesKeyOf(about));
     }

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 class ArchiveStoreTest {
     private static final TargetId QUIET = new TargetId("quiet");
     private static final TargetId BUSY = new TargetId("busy");
-    private static final Instant START = Instant.now().truncatedTo(ChronoUnit.MILLIS);
+    private final Instant start = Instant.now().truncatedTo(ChronoUnit.MILLIS);
 
     private final Random random = new Random(Seed.VALUE);
     private final TestServer server = new TestServer(TestModels.versions(
@@ -199,7 +199,7 @@ class ArchiveStoreTest {
     }
 
     private Instant now() {
-        return START.plus(passed).plus(clockError);
+        return start.plus(passed).plus(clockError);
     }
 
     private void passDays(int days) {
