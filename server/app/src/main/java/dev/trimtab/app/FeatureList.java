@@ -66,7 +66,7 @@ public final class FeatureList {
                                 .toList(),
                         keys),
                 p -> new DoctorFeature(parts(p, config, new KeyFileAlarms(keys.data()))),
-                p -> new ServicesFeature(p.kernel(), p.ownership()),
+                p -> new ServicesFeature(p.kernel(), p.ownership(), p.base().backends()),
                 p -> new GitOpsFeature(
                         p.kernel(),
                         p.changes(),

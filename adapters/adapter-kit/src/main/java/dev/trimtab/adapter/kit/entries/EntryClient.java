@@ -192,6 +192,12 @@ final class EntryClient implements SystemClient {
         return false;
     }
 
+    /** Since the backup, the entry may have been deleted, and another target may have made one of that name. */
+    @Override
+    public boolean keepsChangedAfterRestore() {
+        return !engine.isShared();
+    }
+
     /** The entries of others may be inside an entry with nested lists. */
     @Override
     public boolean isRestorable(ObjectKind kind) {

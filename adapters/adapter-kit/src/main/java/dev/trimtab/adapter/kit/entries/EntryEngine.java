@@ -170,12 +170,21 @@ public final class EntryEngine implements AutoCloseable {
         }
     }
 
+    /** Whether several targets have written to one system. Also true if that cannot be read. */
+    boolean isShared() {
+        try {
+            return !system.isPerTarget() && storage.read(STORED_MODEL).size() > 1;
+        } catch (IOException _) {
+            return true;
+        }
+    }
+
     ClientContext context() {
         return requireNonNull(context);
     }
 
     private TargetSystem.Shared shared(URI address) {
-        return systems.computeIfAbsent(address, _ -> new TargetSystem.Shared(clock));
+        return systems.computeIfAbsent(address, _ -> new TargetSystem.Shared(clock, new SharedWords(context(), address, lists.stream().map(EntryList::kind).toList())));
     }
 
     EntryClient client(TargetId target) {
@@ -217,12 +226,17 @@ public final class EntryEngine implements AutoCloseable {
     }
 
     /** A prepared configuration is about to be applied. */
-    void begin(EntryClient client, JsonNode configuration) throws BackendRefusedException {
+    void begin(EntryClient client, JsonNode configuration) throws BackendException {
         TargetId target = client.system.target;
         EntryModel model = client.system.model();
         if (!model.equals(agreed.get(target))) {
             followRenames(target, model, configuration);
             Renames.requireAgreement(this, model, target, configuration);
+            try {
+                enrol(target, model.model.id());
+            } catch (IOException e) {
+                throw new BackendUnavailableException("the adapter's storage cannot be written: " + e.getMessage());
+            }
             agreed.put(target, model);
         }
         unsent.put(target, model.unsent(configuration));

@@ -3,6 +3,7 @@ package dev.trimtab.adapter.kit.entries;
 import static dev.trimtab.engine.json.Jackson.JSON;
 import static java.util.Objects.requireNonNull;
 
+import java.io.IOException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.cache.Cache;
@@ -57,9 +58,11 @@ final class TargetSystem {
         private final InstantSource clock;
         private final SystemCalls calls;
         private final Map<Readings.Place, Instant> emptySince = new ConcurrentHashMap<>();
+        private final SharedWords words;
         private volatile Readings readings = new Readings();
 
-        Shared(InstantSource clock) {
+        Shared(InstantSource clock, SharedWords words) {
+            this.words = words;
             this.clock = clock;
             this.calls = new SystemCalls(clock);
         }
@@ -148,14 +151,33 @@ final class TargetSystem {
         if (!hasParent(shape, parents)) {
             return Readings.Listing.NONE;
         }
-        return shared.readings.list(reader, shape, parents, () -> {
+        return discreetly(() -> shared.readings.list(reader, shape, parents, () -> {
             List<JsonNode> all =
                     shared.calls.read(() -> List.copyOf(shape.functions().read.all(call(shape, parents))));
             if (!all.isEmpty()) {
                 shared.emptySince.remove(new Readings.Place(shape.list(), parents));
             }
             return all;
-        });
+        }));
+    }
+
+    /** Each call of the system goes through here, since its failure may quote the entries of other targets. */
+    private <T> T discreetly(SystemCalls.Function<T> function) throws BackendException {
+        try {
+            return function.call();
+        } catch (BackendRefusedException e) {
+            throw e.isWorded() ? e : new BackendRefusedException(e.code(), shared.words.toldTo(target, e.reason()));
+        } catch (BackendUnavailableException e) {
+            String told = shared.words.toldTo(target, e.reason());
+            if (told.equals(e.reason())) {
+                throw e;
+            }
+            throw e.isUnfinished()
+                    ? BackendUnavailableException.unfinished(told)
+                    : e.isSilence()
+                            ? new BackendUnavailableException(told, new IOException(told))
+                            : new BackendUnavailableException(told);
+        }
     }
 
     /** Returns for how long a list has been empty, counted from the first such question. */
@@ -194,12 +216,12 @@ final class TargetSystem {
     }
 
     private Optional<JsonNode> one(Shape shape, Entries.ReadOne function, List<String> values)
-            throws BackendUnavailableException {
+            throws BackendException {
         List<String> parents = values.subList(0, shape.parentKeys());
-        List<JsonNode> answer = shared.calls.read(
+        List<JsonNode> answer = discreetly(() -> shared.calls.read(
                 () -> function.one(call(shape, parents), shape.keys(values).getLast())
                         .<List<JsonNode>>map(List::of)
-                        .orElse(List.of()));
+                        .orElse(List.of())));
         return Optional.ofNullable(Readings.index(shape, answer).get(values.subList(parents.size(), values.size())));
     }
 
@@ -283,10 +305,10 @@ final class TargetSystem {
         context.fence().check();
         ObjectNode handed = outputs.of(key);
         try {
-            shared.calls.call(() -> {
+            discreetly(() -> shared.calls.call(() -> {
                 request.send(new Call(target, shape.keys(EntryObjects.parents(shape, key)), handed));
                 return key;
-            });
+            }));
         } catch (BackendRefusedException e) {
             throw e.isWorded()
                     ? refusal(key, e.reason())

@@ -28,6 +28,11 @@ public interface ClientRemoval {
         return true;
     }
 
+    /** Whether an object that has changed since a restored backup was made stays the target's. Otherwise it counts as somebody else's. */
+    default boolean keepsChangedAfterRestore() {
+        return !deletesAdopted();
+    }
+
     /** The deletions among some changes that the client carries out. Override it if the client spares some objects. Calls no system. */
     default List<ObjectChange.Deleted> deletions(List<ObjectChange> changes) {
         return changes.stream()

@@ -85,7 +85,7 @@ final class Recovery {
 
     /** Whether an object of a backup's ledger stays the target's, given what its system holds. */
     static boolean keeps(LedgerEntry entry, JsonNode present, SystemClient client) {
-        return isAsWritten(entry, present, client) || (entry.settled() != null && !client.deletesAdopted());
+        return isAsWritten(entry, present, client) || (entry.settled() != null && client.keepsChangedAfterRestore());
     }
 
     /** What is believed of an entry from a backup; null if its object is missing, or has been changed since. */

@@ -553,6 +553,42 @@ class EntryEngineTest {
         assertThat(shelf.drift(next)).isEmpty();
     }
 
+    @Test
+    void restoredTargetDoesNotOverwriteTheEntryThatAnotherTargetHasMadeUnderItsNameSince() throws Exception {
+        shelf.apply(A);
+        shelf.backend.apply(OTHER, shelf.of("{'name':'b'}"));
+        Map<String, String> backup = shelf.context.storage().read("");
+        shelf.plant("{'name':'a','size':55}");
+        shelf.close();
+        shelf.context.restore(backup);
+        shelf.start(shelf.boxes());
+        shelf.calls.clear();
+
+        assertThat(shelf.backend
+                        .effectAnalyzer()
+                        .orElseThrow()
+                        .effects(LAB, shelf.of(A), shelf.of(A), false, EffectAnalyzer.Scope.CORRECTION))
+                .extracting(DestructiveEffect::kind)
+                .containsExactly(DestructiveEffect.Kind.TAKE_OVER);
+        shelf.backend.prepareCorrection(LAB);
+        assertThatThrownBy(() -> shelf.report(A)).hasMessageContaining("somebody else has made it");
+        assertThat(shelf.calls).isEmpty();
+    }
+
+    @Test
+    void wordsOfTheSystemThatQuoteAnEntryReachOnlyItsTarget() throws Exception {
+        shelf.backend.apply(OTHER, shelf.of("{'name':'theirs','colour':'Mauve'}"));
+        shelf.onWrite = (_, _) -> {
+            throw new BackendRefusedException("it clashes with the MAUVE one");
+        };
+
+        assertThatThrownBy(() -> shelf.apply(A))
+                .hasMessageContaining(SharedWords.WITHHELD)
+                .hasMessageNotContaining("MAUVE");
+        assertThatThrownBy(() -> shelf.backend.apply(OTHER, shelf.of("{'name':'theirs','colour':'Mauve'},{'name':'b'}")))
+                .hasMessageContaining("MAUVE");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"Theirs", "refused"})
     void nestedEntryOfARefusedParentIsNotWritten(String parent) throws Exception {

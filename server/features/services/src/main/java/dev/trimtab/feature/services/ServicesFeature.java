@@ -1,5 +1,6 @@
 package dev.trimtab.feature.services;
 
+import dev.trimtab.southbound.control.Backends;
 import dev.trimtab.access.ownership.OwnerSource;
 import dev.trimtab.access.ownership.Ownership;
 import dev.trimtab.api.feature.Feature;
@@ -38,7 +39,7 @@ public final class ServicesFeature implements Feature {
     private final TemplateVersions versions;
     private final Predicate<String> labels;
 
-    public ServicesFeature(Kernel kernel, Ownership ownership) {
+    public ServicesFeature(Kernel kernel, Ownership ownership, Backends backends) {
         var catalogs = new CatalogReader(kernel.models().system().model());
         renderer = new ServiceRenderer(catalogs, kernel.models(), kernel.authorizer(), kernel.store());
         owners = List.of(
@@ -46,7 +47,7 @@ public final class ServicesFeature implements Feature {
                 new InstanceSecrets(catalogs, kernel.targets(), kernel.models(), kernel.authorizer()));
         restorer = new Restorer(kernel, ownership, catalogs);
         versions = new NextTemplates(catalogs, kernel.targets());
-        status = new StatusTracker(kernel, catalogs);
+        status = new StatusTracker(kernel, backends, catalogs);
         labels = name -> catalogs.usesLabel(catalogs.in(kernel.targets()), name, kernel.models()::find);
 
         resource = new ServiceResource(kernel, catalogs, status);

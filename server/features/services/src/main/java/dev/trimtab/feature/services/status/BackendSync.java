@@ -1,5 +1,6 @@
 package dev.trimtab.feature.services.status;
 
+import dev.trimtab.southbound.control.Backends;
 import dev.trimtab.claims.NodeKey;
 import dev.trimtab.claims.RenderInput;
 import dev.trimtab.core.feed.TargetView;
@@ -49,11 +50,11 @@ final class BackendSync {
         }
     }
 
-    BackendSync(Targets targets, ConfigStore results, TargetId target) {
+    BackendSync(Targets targets, ConfigStore results, Backends backends, TargetId target) {
         this.targets = targets;
         this.results = results;
         this.target = target;
-        this.changes = new OpenChanges(results, targets, target);
+        this.changes = new OpenChanges(results, targets, backends, target);
         this.state = PathResolver.resolve(
                 targets.require(TargetId.SYSTEM).model(),
                 TargetOperations.path(target).child("state"));

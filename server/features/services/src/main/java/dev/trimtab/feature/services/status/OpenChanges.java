@@ -1,5 +1,7 @@
 package dev.trimtab.feature.services.status;
 
+import dev.trimtab.southbound.control.Backends;
+import dev.trimtab.southbound.backend.Remark;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.log.CommittedTransaction;
@@ -29,6 +31,7 @@ final class OpenChanges {
     private final ConfigStore store;
     private final Outcomes outcomes;
     private final Targets targets;
+    private final Backends backends;
     private final TargetId target;
     private Map<Long, Optional<Edited>> known = Map.of();
 
@@ -37,7 +40,8 @@ final class OpenChanges {
 
     private record Edited(Revision revision, List<Path> paths) {}
 
-    OpenChanges(ConfigStore store, Targets targets, TargetId target) {
+    OpenChanges(ConfigStore store, Targets targets, Backends backends, TargetId target) {
+        this.backends = backends;
         this.store = store;
         this.outcomes = new Outcomes(store, targets::backends);
         this.targets = targets;
@@ -47,11 +51,13 @@ final class OpenChanges {
     /** Returns none if that cannot be told: a device has one status for all its values. */
     List<Open> upTo(TargetSnapshot snapshot) {
         NavigableSet<Long> candidates = new TreeSet<>();
+        Optional<List<Remark>> remarks = backends.notInEffect(target);
+        boolean isOneAdapter = remarks.isPresent() && targets.backends(target).size() == 1;
         for (String name : targets.backends(target)) {
             var backend = new BackendId(target, name);
             List<TargetResult> undelivered = store.undelivered(backend);
             long accepted = store.applied(backend).map(TargetResult::index).orElse(0L);
-            if ((undelivered.isEmpty() && !isEmbedded(name))
+            if ((undelivered.isEmpty() && !isOneAdapter && !isEmbedded(name))
                     || accepted == 0
                     || snapshot.transaction() - accepted > READ_MAX) {
                 return List.of();
@@ -67,10 +73,21 @@ final class OpenChanges {
                     before.containsKey(index) ? before.getOrDefault(index, Optional.empty()) : read(index);
             known.put(index, edited);
             edited.ifPresent(one -> status(index, one.revision())
-                    .ifPresent(
-                            status -> open.add(new Open(status, one.revision().value(), one.paths()))));
+                    .ifPresentOrElse(
+                            status -> open.add(new Open(status, one.revision().value(), one.paths())),
+                            () -> open.removeIf(earlier -> isMended(earlier, remarks.orElse(List.of())))));
         }
         return open;
+    }
+
+    /** A refused transaction stays refused while any other one does. After a later one has arrived, the adapter tells which nodes still are. */
+    private static boolean isMended(Open change, List<Remark> remarks) {
+        List<Remark> refusals = remarks.stream()
+                .filter(remark -> remark.status() == Remark.Status.REFUSED)
+                .toList();
+        return change.status() == Status.REFUSED
+                && !refusals.isEmpty()
+                && refusals.stream().noneMatch(remark -> change.paths().stream().anyMatch(remark::concerns));
     }
 
     private boolean isEmbedded(String backend) {

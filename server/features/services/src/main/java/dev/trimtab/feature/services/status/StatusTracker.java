@@ -1,5 +1,6 @@
 package dev.trimtab.feature.services.status;
 
+import dev.trimtab.southbound.control.Backends;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Multiset;
 import dev.trimtab.claims.ClaimIndex;
@@ -36,6 +37,7 @@ public final class StatusTracker implements Controller {
     private static final Duration IDLE = Duration.ofHours(1);
 
     private final Kernel kernel;
+    private final Backends backends;
     private final Targets targets;
     private final CatalogReader catalogs;
     private final ChangeFeed.Cursor cursor;
@@ -47,7 +49,8 @@ public final class StatusTracker implements Controller {
     private boolean isCurrent;
     private boolean isStopped;
 
-    public StatusTracker(Kernel kernel, CatalogReader catalogs) {
+    public StatusTracker(Kernel kernel, Backends backends, CatalogReader catalogs) {
+        this.backends = backends;
         this.kernel = kernel;
         this.targets = kernel.targets();
         this.catalogs = catalogs;
@@ -208,7 +211,7 @@ public final class StatusTracker implements Controller {
         snapshots.forEach((target, snapshot) -> fresh.add(
                 snapshot,
                 new ClaimIndex(kernel.transactions()).of(snapshot),
-                new BackendSync(targets, kernel.store(), target)));
+                new BackendSync(targets, kernel.store(), backends, target)));
         return fresh;
     }
 
