@@ -96,7 +96,7 @@ public final class Mistakes {
     }
 
     /** The violations in the result of the operations. */
-    List<Mistake> broken() {
+    public List<Mistake> broken() {
         return sorted(broken.stream());
     }
 

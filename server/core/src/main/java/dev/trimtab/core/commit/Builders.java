@@ -1,5 +1,7 @@
 package dev.trimtab.core.commit;
 
+import java.util.Set;
+import java.util.LinkedHashSet;
 import dev.trimtab.core.admission.AdmissionChain;
 import dev.trimtab.core.candidate.Attempt;
 import dev.trimtab.core.candidate.Candidate;
@@ -115,11 +117,12 @@ final class Builders {
             if (!pending.command().dryRun() || !builder.migrates()) {
                 throw invalid;
             }
-            Candidate asFarAsPossible =
-                    new CandidateBuilder(catalogs, trees, pending, Mistakes.tolerated(pending.command())).build();
-            List<Mistake> all = new ArrayList<>(invalid.mistakes());
+            Mistakes later = Mistakes.tolerated(pending.command());
+            Candidate asFarAsPossible = new CandidateBuilder(catalogs, trees, pending, later).build();
+            Set<Mistake> all = new LinkedHashSet<>(invalid.mistakes());
+            all.addAll(later.broken());
             all.addAll(admission.brokenRules(asFarAsPossible, system, clock.instant()));
-            throw new MistakesException(invalid.failure(), all);
+            throw new MistakesException(invalid.failure(), List.copyOf(all));
         }
     }
 

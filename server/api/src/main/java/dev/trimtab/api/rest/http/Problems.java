@@ -198,6 +198,9 @@ public final class Problems {
     }
 
     private static String title(Failure.Invalid invalid) {
+        if (invalid.violations().stream().anyMatch(one -> one.rule().equals("policy"))) {
+            return "The policy does not allow the change";
+        }
         return invalid.violations().stream().anyMatch(one -> one.rule().equals("file"))
                 ? "The file has faults"
                 : "The configuration would break the model";
