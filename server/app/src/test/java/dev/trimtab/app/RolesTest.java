@@ -332,7 +332,7 @@ class RolesTest {
 
     @Test
     void streamOfAlarmsHasOnlyThoseOfTheReadersTargets() throws Exception {
-        server.addUser("alf", "'reader@lit'");
+        server.addUser("alf", "'reader@lit','subscriber-data'");
         ManagedChannel channel = NettyChannelBuilder.forAddress("127.0.0.1", server.gnmiPort())
                 .usePlaintext()
                 .build();

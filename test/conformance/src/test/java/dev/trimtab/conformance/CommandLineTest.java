@@ -141,8 +141,8 @@ class CommandLineTest {
         json("set", "-t", "factory", enterprise, """
                 {"display-name": "The Factory", "traffic-class": [{"traffic-class-id": "gold", "qci": 5, "arp": 3}]}""");
 
-        JsonNode preview = json("migrate", "factory", "--to", "2.1.0", "--dry-run");
-        JsonNode all = json("migrate", "--all", "aether", "--to", "2.1.0", "--dry-run");
+        JsonNode preview = warned("migrate", "factory", "--to", "2.1.0", "--dry-run");
+        JsonNode all = warned("migrate", "--all", "aether", "--to", "2.1.0", "--dry-run");
         Program.Outcome shown = trimtab.run("migrate", "factory", "--to", "2.1.0", "--dry-run");
         JsonNode before = json("get", "-t", "factory", enterprise + "/display-name");
         Program.Outcome migrated = trimtab.run("migrate", "factory", "--to", "2.1.0", "--comment", "new release");
@@ -503,6 +503,16 @@ class CommandLineTest {
         Program.Outcome outcome = trimtab.with(arguments).run("-o", "json");
         assertThat(outcome.exit()).as(outcome.text()).isEqualTo(DONE);
         assertThat(outcome.err()).isEmpty();
+        return JSON.readTree(outcome.out());
+    }
+
+    /** As {@link #json}, for the dry run of a migration that takes away a path which the administrator has written. */
+    private static JsonNode warned(String... arguments) throws IOException {
+        Program.Outcome outcome = trimtab.with(arguments).run("-o", "json");
+        assertThat(outcome.exit()).as(outcome.text()).isEqualTo(DONE);
+        assertThat(outcome.err().lines())
+                .isNotEmpty()
+                .allMatch(line -> line.contains("admin has written /enterprises"));
         return JSON.readTree(outcome.out());
     }
 

@@ -46,7 +46,10 @@ class ServiceValuesTest {
 
     @BeforeEach
     void start(@TempDir java.nio.file.Path folder) {
-        rest = new RestFixture(folder, List.of(p -> new ServicesFeature(p.kernel(), p.ownership(), p.base().backends())));
+        rest = new RestFixture(
+                folder,
+                List.of(p ->
+                        new ServicesFeature(p.kernel(), p.ownership(), p.base().backends())));
         ok(rest.put(
                 SYSTEM + "/models/model/orders/1.0.0",
                 "{'source':[{'file-name':'orders.yang','implemented':true,'text':" + TextNode.valueOf(YANG) + "}]}"));

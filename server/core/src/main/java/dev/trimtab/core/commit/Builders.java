@@ -1,7 +1,5 @@
 package dev.trimtab.core.commit;
 
-import java.util.Set;
-import java.util.LinkedHashSet;
 import dev.trimtab.core.admission.AdmissionChain;
 import dev.trimtab.core.candidate.Attempt;
 import dev.trimtab.core.candidate.Candidate;
@@ -22,10 +20,11 @@ import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.TargetId;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;

@@ -76,9 +76,9 @@ class StoreStateTest {
     @Test
     void stateOfAnUnknownFormatIsRefused() throws IOException {
         byte[] bytes = bytes(filled());
-        bytes[3] = 7;
+        bytes[3] = 8;
 
-        assertThatIOException().isThrownBy(() -> read(bytes)).withMessageContaining("format 7");
+        assertThatIOException().isThrownBy(() -> read(bytes)).withMessageContaining("format 8");
     }
 
     @Test

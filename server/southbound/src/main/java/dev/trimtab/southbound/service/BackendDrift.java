@@ -148,7 +148,10 @@ public record BackendDrift(Backends backends, ReadService reads) {
         if (BackendText.isFor(visible.visibility(), isValue ? unfit.path() : Path.ROOT) && isShown(visible, unfit)) {
             return Optional.of(unfit);
         }
-        return Optional.<Edit>of(new Edit.Put(unfit.path(), "\"as configured\"", ReportedDrift.isAbsence(unfit) ? "\"no entry\"" : "\"something else\""))
+        return Optional.<Edit>of(new Edit.Put(
+                        unfit.path(),
+                        "\"as configured\"",
+                        ReportedDrift.isAbsence(unfit) ? "\"no entry\"" : "\"something else\""))
                 .filter(edit -> visible.visibility().visible(edit.path())
                         && !SecretForms.areIn(edit.path().toString()));
     }

@@ -7,7 +7,6 @@ import com.google.common.collect.Comparators;
 import dev.trimtab.adapter.kit.AdapterContext;
 import dev.trimtab.adapter.kit.Backend;
 import dev.trimtab.adapter.kit.BackendException;
-import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.Remark;
 import dev.trimtab.adapter.kit.Storage;
@@ -184,7 +183,14 @@ public final class EntryEngine implements AutoCloseable {
     }
 
     private TargetSystem.Shared shared(URI address) {
-        return systems.computeIfAbsent(address, _ -> new TargetSystem.Shared(clock, new SharedWords(context(), address, lists.stream().map(EntryList::kind).toList())));
+        return systems.computeIfAbsent(
+                address,
+                _ -> new TargetSystem.Shared(
+                        clock,
+                        new SharedWords(
+                                context(),
+                                address,
+                                lists.stream().map(EntryList::kind).toList())));
     }
 
     EntryClient client(TargetId target) {

@@ -3,7 +3,6 @@ package dev.trimtab.adapter.kit.entries;
 import static dev.trimtab.engine.json.Jackson.JSON;
 import static java.util.Objects.requireNonNull;
 
-import java.io.IOException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.cache.Cache;
@@ -18,6 +17,7 @@ import dev.trimtab.adapter.kit.objects.ObjectKey;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
+import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -215,8 +215,7 @@ final class TargetSystem {
         return found;
     }
 
-    private Optional<JsonNode> one(Shape shape, Entries.ReadOne function, List<String> values)
-            throws BackendException {
+    private Optional<JsonNode> one(Shape shape, Entries.ReadOne function, List<String> values) throws BackendException {
         List<String> parents = values.subList(0, shape.parentKeys());
         List<JsonNode> answer = discreetly(() -> shared.calls.read(
                 () -> function.one(call(shape, parents), shape.keys(values).getLast())

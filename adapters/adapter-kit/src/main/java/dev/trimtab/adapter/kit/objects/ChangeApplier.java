@@ -26,6 +26,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -67,7 +68,21 @@ final class ChangeApplier {
             Set<Path> refusedNodes,
             List<WantedObject> objects,
             List<Violation> violations,
-            List<Translator.Source> sources) {}
+            List<Translator.Source> sources) {
+
+        /** Whether an earlier attempt has had all of these refusals. Others of its parts may have been mended since. */
+        boolean repeats(@Nullable Attempt earlier) {
+            if (earlier == null || refusedNodes.isEmpty()) {
+                return equals(earlier);
+            }
+            return earlier.refusedNodes.containsAll(refusedNodes)
+                    && objects.equals(earlier.objects.stream()
+                            .filter(object -> refusedNodes.contains(object.origin()))
+                            .toList())
+                    && violations.equals(earlier.violations)
+                    && sources.equals(earlier.sources);
+        }
+    }
 
     ChangeApplier(
             SharedClient client,
@@ -172,7 +187,9 @@ final class ChangeApplier {
                                     : "")
                             + (stopped.waiting().isEmpty() ? "" : "; its deletions wait")
                             + (hasSuspended ? "; its suspensions are in effect all the same" : ""),
-                    before != null && before.entrySet().containsAll(now.entrySet()));
+                    before != null
+                            && now.entrySet().stream()
+                                    .allMatch(one -> one.getValue().repeats(before.get(one.getKey()))));
         }
         configurations.put(target, configuration.json());
         ledgers.forgetBackup(target);

@@ -585,7 +585,8 @@ class EntryEngineTest {
         assertThatThrownBy(() -> shelf.apply(A))
                 .hasMessageContaining(SharedWords.WITHHELD)
                 .hasMessageNotContaining("MAUVE");
-        assertThatThrownBy(() -> shelf.backend.apply(OTHER, shelf.of("{'name':'theirs','colour':'Mauve'},{'name':'b'}")))
+        assertThatThrownBy(
+                        () -> shelf.backend.apply(OTHER, shelf.of("{'name':'theirs','colour':'Mauve'},{'name':'b'}")))
                 .hasMessageContaining("MAUVE");
     }
 

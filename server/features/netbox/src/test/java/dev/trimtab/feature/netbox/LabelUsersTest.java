@@ -11,8 +11,11 @@ import org.junit.jupiter.api.Test;
 /** A new setting that chooses targets by labels fails this test, until its author has decided whether to declare it. */
 class LabelUsersTest {
     /** These are declared in {@code Authorizer.usesLabel} or {@code Feature.usesLabel}. */
-    private static final List<String> DECLARED =
-            List.of("roles/role/permission/label", "bindings/binding/label", "services/service/shared-label");
+    private static final List<String> DECLARED = List.of(
+            "roles/role/permission/label",
+            "bindings/binding/label",
+            "approvals/policy/label",
+            "services/service/shared-label");
 
     /** These choose what is watched or compared, or the order of a rollout. They grant nothing, and write nothing. */
     private static final String HARMLESS = "(alarms|rollouts|links|telemetry)/.*";

@@ -1,6 +1,5 @@
 package dev.trimtab.feature.services;
 
-import dev.trimtab.southbound.control.Backends;
 import dev.trimtab.access.ownership.OwnerSource;
 import dev.trimtab.access.ownership.Ownership;
 import dev.trimtab.api.feature.Feature;
@@ -23,6 +22,7 @@ import dev.trimtab.feature.services.status.StatusTracker;
 import dev.trimtab.feature.services.status.TemplateAlarms;
 import dev.trimtab.instruments.metrics.Samples;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.control.Backends;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;

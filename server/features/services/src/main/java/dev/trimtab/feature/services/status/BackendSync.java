@@ -1,6 +1,5 @@
 package dev.trimtab.feature.services.status;
 
-import dev.trimtab.southbound.control.Backends;
 import dev.trimtab.claims.NodeKey;
 import dev.trimtab.claims.RenderInput;
 import dev.trimtab.core.feed.TargetView;
@@ -16,6 +15,7 @@ import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.control.Backends;
 import dev.trimtab.southbound.driver.SetAsideRecord;
 import dev.trimtab.southbound.records.PriorValues;
 import dev.trimtab.southbound.state.Sync;

@@ -1,7 +1,5 @@
 package dev.trimtab.feature.services.status;
 
-import dev.trimtab.southbound.control.Backends;
-import dev.trimtab.southbound.backend.Remark;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.log.CommittedTransaction;
@@ -14,6 +12,8 @@ import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.backend.Remark;
+import dev.trimtab.southbound.control.Backends;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

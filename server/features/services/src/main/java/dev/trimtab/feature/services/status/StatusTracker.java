@@ -1,6 +1,5 @@
 package dev.trimtab.feature.services.status;
 
-import dev.trimtab.southbound.control.Backends;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Multiset;
 import dev.trimtab.claims.ClaimIndex;
@@ -18,6 +17,7 @@ import dev.trimtab.feature.services.catalog.Offer;
 import dev.trimtab.feature.services.catalog.Templates;
 import dev.trimtab.instruments.metrics.Samples;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.control.Backends;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
