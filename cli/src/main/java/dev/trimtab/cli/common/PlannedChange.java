@@ -58,7 +58,7 @@ public final class PlannedChange extends Arguments {
         return output.print(options.send(api, request), options);
     }
 
-    /** Makes a plan without a difference the end, for a request whose plan has read the devices. */
+    /** Makes a plan without a difference the end, for a restore, whose plan has read the devices. */
     public PlannedChange endingIfUnchanged() {
         endsIfUnchanged = true;
         return this;
@@ -104,6 +104,9 @@ public final class PlannedChange extends Arguments {
                 && (options.waits() || !plan.warningsOrEmpty().isEmpty())
                 && !options.dryRun()) {
             return change.applyAsInt(plan); // the backends may not have it yet, or it supersedes a rollout
+        }
+        if (!plan.changed() && endsIfUnchanged) {
+            return output.print(dryRun, "nothing is restored"); // the warnings say whether something differs
         }
         if (options.dryRun() || !plan.changed()) {
             return output.printPlan(answer);

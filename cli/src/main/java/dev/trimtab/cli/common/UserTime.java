@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.TypeConversionException;
 
 /**
- * A time as a user writes it: a whole day, a clock time, or an age.
+ * A time as a user writes it: a whole day, a clock time, an age, or {@code now}.
  *
  * @param start the first instant of a day; otherwise the time itself
  * @param end the last instant of a day; otherwise the time itself
@@ -31,6 +31,9 @@ public record UserTime(Instant start, Instant end) {
      * @throws TypeConversionException if the text is no time
      */
     public static UserTime parse(String text, Instant now, ZoneId zone) {
+        if (text.strip().equalsIgnoreCase("now")) {
+            return at(now);
+        }
         if (Seconds.isDuration(text)) {
             return at(now.minusSeconds(new Seconds().convert(text)));
         }

@@ -119,10 +119,9 @@ public final class ArchiveCommand {
                 table.row(time, "Trimtab", places(version.ownEdits()));
             }
             if (version.deviceEdits().isEmpty() && version.ownEdits().isEmpty()) {
-                table.row(
-                        time,
-                        "",
-                        version.previous() == null ? "first read" : "only values that are skipped, hidden or undone");
+                boolean isOldest = all.next() == null && version.equals(all.versions().getLast());
+                String first = isOldest ? "first read" : "read with another model, and not compared";
+                table.row(time, "", version.previous() == null ? first : "only values that are skipped, hidden or undone");
             }
         }
         return new Lines()

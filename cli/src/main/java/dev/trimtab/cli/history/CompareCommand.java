@@ -89,7 +89,18 @@ public final class CompareCommand {
         ModelRevisionDto to = difference.to();
         return from.target() == null
                 ? Plain.line("{}: revision {} to {}", difference.target(), revision(from), revision(to))
-                : "from " + side(from) + " to " + side(to) + (difference.edits().isEmpty() ? ": no difference" : "");
+                : "from " + side(from) + " to " + side(to) + verdict(difference);
+    }
+
+    /** The notes name what is left out of a comparison. */
+    private static String verdict(DifferenceDto difference) {
+        if (!difference.edits().isEmpty()) {
+            return "";
+        }
+        if (difference.from().problem() != null || difference.to().problem() != null) {
+            return ": the archived versions are the same, but the device may differ by now";
+        }
+        return difference.notesOrEmpty().isEmpty() ? ": no difference" : ": the compared values are the same";
     }
 
     private static String revision(ModelRevisionDto side) {

@@ -12,6 +12,7 @@ import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.log.archive.ArchivedDevice;
+import dev.trimtab.core.log.archive.DeviceVersion;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.target.Selector;
 import dev.trimtab.core.target.TargetSnapshot;
@@ -20,6 +21,7 @@ import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.archive.Restore;
@@ -156,7 +158,7 @@ record DeviceRestores(Kernel kernel, DeviceViews devices) {
                         spare.stream().flatMap(one -> one.operations().stream()))
                 .toList();
         List<String> warnings = new ArrayList<>(chosen.remarks());
-        warnings.addAll(warnings(restore, present));
+        warnings.addAll(warnings(restore, then, present));
         if (operations.isEmpty()) {
             warnings.add("there is nothing " + (warnings.isEmpty() ? "" : "else ") + "to restore from the version of "
                     + then.time());
@@ -180,7 +182,9 @@ record DeviceRestores(Kernel kernel, DeviceViews devices) {
         }
         var way = new Way(
                 Map.of(target, present.revision()),
-                Map.of(),
+                spare.isPresent() && !restore.edits().isEmpty()
+                        ? Map.of(target, Lineage.NONE.with(Lineage.Mark.REPLACES, true))
+                        : Map.of(),
                 first.operations().isEmpty() ? List.of() : List.of(first),
                 operations,
                 effects,
@@ -253,7 +257,7 @@ record DeviceRestores(Kernel kernel, DeviceViews devices) {
                 .isPresent();
     }
 
-    private static List<String> warnings(Restore restore, TargetSnapshot present) {
+    private static List<String> warnings(Restore restore, ArchivedDevice then, TargetSnapshot present) {
         SchemaNode root = present.model().root();
         Function<Collection<Path>, Optional<String>> names = paths -> Way.named(
                 paths.stream().map(path -> SecretKeys.masked(root, path)).distinct(), LISTED_MAX);
@@ -263,10 +267,24 @@ record DeviceRestores(Kernel kernel, DeviceViews devices) {
                 .ifPresent(paths -> warnings.add("this is left to the services that own it: " + paths
                         + ". If the device lacks their values, run 'trimtab drift " + present.target()
                         + " --correct'"));
+        Set<Path> restless = then.skipped().stream()
+                .filter(DeviceVersion.Skipped::isRestless)
+                .map(DeviceVersion.Skipped::path)
+                .collect(Collectors.toSet());
+        names.apply(restore.edits().stream()
+                        .map(Edit::path)
+                        .filter(restless::contains)
+                        .toList())
+                .ifPresent(paths -> warnings.add(
+                        "this seems to change by itself, and is restored because you have named it: " + paths));
         restore.unrestored()
                 .asMap()
                 .forEach((reason, nodes) -> names.apply(nodes)
-                        .ifPresent(paths -> warnings.add("this cannot be restored, because " + reason + ": " + paths)));
+                        .ifPresent(paths -> warnings.add(
+                                reason.equals(DeviceVersion.Skipped.RESTLESS_REASON)
+                                        ? "this differs and is not restored, because " + reason + ": " + paths
+                                                + ". To restore such a value, give its path to 'trimtab go-back'"
+                                        : "this cannot be restored, because " + reason + ": " + paths)));
         return warnings;
     }
 }

@@ -11,6 +11,7 @@ import dev.trimtab.core.feed.TargetChanges;
 import dev.trimtab.core.log.Codec;
 import dev.trimtab.core.log.RecordChange;
 import dev.trimtab.core.log.Table;
+import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.runtime.controller.Controller;
 import dev.trimtab.core.runtime.controller.Periodic;
 import dev.trimtab.core.transaction.ConfirmedCommits;
@@ -167,12 +168,16 @@ final class RestoreImports {
 
     private boolean settle(TargetId target) {
         List<Lent> all = table.get(target.value()).orElse(List.of());
+        Set<Revision> idle = all.stream()
+                .filter(one -> !isAwaited(one))
+                .map(Lent::revision)
+                .collect(Collectors.toSet());
         boolean isSettled = true;
         for (Lent one : all) {
             try {
-                if (running.contains(target) || (!one.awaited().isEmpty() && isOpen.test(one.awaited()))) {
+                if (running.contains(target) || !idle.contains(one.revision())) {
                     isSettled = false;
-                } else if (release(target, one.revision())) {
+                } else if (release(target, one.revision(), idle)) {
                     table.update(
                             target.value(),
                             lent -> lent.map(rest -> rest.stream()
@@ -189,8 +194,17 @@ final class RestoreImports {
         return isSettled;
     }
 
-    /** Undoes an import unless a later change of its nodes is in effect. Returns whether there is no need to look at it again. */
-    private boolean release(TargetId target, Revision revision) {
+    private boolean isAwaited(Lent one) {
+        return !one.awaited().isEmpty() && isOpen.test(one.awaited());
+    }
+
+    /**
+     * Undoes an import unless a later change of its nodes is in effect. Returns whether there is no need to look at it again. A refused
+     * change, or the import of another restore, is in the way only while the configuration has its values. The undo then fails.
+     *
+     * @param idle the imports for which no restore waits
+     */
+    private boolean release(TargetId target, Revision revision, Set<Revision> idle) {
         List<LoggedChange> since = changes.before(target, Long.MAX_VALUE)
                 .takeWhile(one -> one.revision().compareTo(revision) >= 0)
                 .limit(CHANGES_MAX)
@@ -214,7 +228,9 @@ final class RestoreImports {
             if (taken.compareTo(revision) >= 0) {
                 undone.add(taken);
             } else if (later.change().migrated().isPresent()
-                    || later.edits().stream().anyMatch(edit -> place.overlaps(edit.path()))) {
+                    || (later.edits().stream().anyMatch(edit -> place.overlaps(edit.path()))
+                            && !idle.contains(later.revision())
+                            && !wasRefused(target, later))) {
                 return false;
             }
         }
@@ -230,5 +246,9 @@ final class RestoreImports {
                                     "the restore that needed this import is not in effect"));
         }
         return true;
+    }
+
+    private boolean wasRefused(TargetId target, LoggedChange change) {
+        return kernel.store().results(change.transaction(), target).stream().anyMatch(TargetResult::wasRefused);
     }
 }

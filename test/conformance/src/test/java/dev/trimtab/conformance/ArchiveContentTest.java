@@ -77,13 +77,13 @@ class ArchiveContentTest {
     @Test
     void emptyAnswerIsDoubtedUntilTheDeviceAnswersAgain() throws IOException {
         start(Vendor.STANDARD, REPORT);
-        String good = read();
+        read();
 
         device.restartEmpty();
         awaitDoubt();
 
         assertThat(run("archive", target.name())).contains("doubted: most of the device is gone");
-        target.awaitWords("/api/v1/alarms", "trimtab go-back " + target.name() + " --at " + good + "'");
+        target.awaitWords("/api/v1/alarms", "trimtab go-back " + target.name() + " --at now'");
         device.configure(OTHERS);
         read();
         assertThat(versions().get(0).has("doubted")).isFalse();

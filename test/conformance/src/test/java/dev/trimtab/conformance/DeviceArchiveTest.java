@@ -664,6 +664,23 @@ class DeviceArchiveTest {
     }
 
     @Test
+    void comparisonAcrossAMigrationHasOnlyTheValuesThatDiffer() {
+        set("/system/targets/target[name=" + target + "]/version", "\"2.0.0\"");
+        device.configure(target, "/acl/rule[name=ssh]/port", "22");
+        device.configure(target, "/system/hostname", "\"leaf\"");
+        await().until(() -> read(target).path("version").asText().equals("2.0.0"));
+        read(target);
+
+        assertThat(run("compare", "-t", target, friday).lines().skip(1))
+                .containsExactlyInAnyOrder("+ /acl/rule[name=ssh]/port = 22", "+ /system/hostname = leaf");
+        assertThat(run("archive", target)).containsOnlyOnce("first read").contains("read with another model");
+
+        device.delete(target, "/acl/rule[name=ssh]");
+        device.configure(target, "/acl/rule[name=ssh]", "{\"action\": \"permit\"}");
+        assertThat(run("compare", "-t", target, friday)).as("the order differs").contains("deny-all");
+    }
+
+    @Test
     void whatTheModelOfThatTimeLackedIsNamedAndNeverDeleted() {
         send("PUT", "/api/v1/models/growing/1.0.0", new DeviceModel().upload());
         send("PUT", "/api/v1/models/growing/2.0.0", DeviceModel.ofSwitch().upload());
@@ -725,6 +742,9 @@ class DeviceArchiveTest {
             assertThat(outcome.out()).contains("rule ssh");
             assertThat(outcome.err()).contains("this is its last version");
             assertThat(outcome.exit()).isNotZero();
+            assertThat(trimtab.run("compare", "-t", target, friday).out())
+                    .contains("the device may differ by now")
+                    .doesNotContain("no difference");
         } finally {
             device.resume();
         }

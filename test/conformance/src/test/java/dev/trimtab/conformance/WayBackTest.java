@@ -23,6 +23,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -258,6 +260,104 @@ class WayBackTest {
     }
 
     @Test
+    void importIsUndoneAlthoughARefusedRestoreCameInBetween() {
+        String stored = stored(target);
+        device.configure(target, MTU, "1400");
+        device.configure(target, TELNET, PERMIT);
+        run("go-back", target, "--at", friday, "--yes", "--wait", "60");
+        String restore = lastTransaction(target);
+        device.configure(target, MTU, "1300");
+        device.refuse("the port is busy");
+        try {
+            assertThat(trimtab.run("go-back", target, "--at", friday, "--yes", "--wait", "60")
+                            .text())
+                    .contains("the port is busy");
+        } finally {
+            device.behave();
+        }
+
+        run("undo", restore, "--allow-effects=overwrite", "--wait", "60");
+
+        assertThat(stored(target)).isEqualTo(stored);
+        assertThat(onDevice(target)).contains("telnet");
+    }
+
+    @Test
+    void commandOfTheAlarmKeepsWhatWasCommittedAndEndsTheAlarm() {
+        String action = "/acl/rule[name=ssh]/action";
+        run("set", "-t", target, action, "deny", "--import", "--wait", "60");
+        device.delete(target, "/");
+        now(target);
+        String[] command = awaitCommandOfAlarm(target);
+        run("set", "-t", target, "/system/hostname", "leaf", "--wait", "60");
+
+        run(command);
+
+        assertThat(onDevice(target)).contains("ssh", "deny-all", "noc", "leaf").doesNotContain("permit");
+        awaitNoDoubt(target);
+    }
+
+    @Test
+    void replacementEndsTheDoubtAboutASpare() {
+        String spare = "spare-" + count;
+        for (int port = 10; port < 30; port++) {
+            device.configure(spare, "/interfaces/interface[name=eth" + port + "]/mtu", "2000");
+        }
+        now(connect(spare, "switch", gnmi(device.port())));
+        device.delete(spare, "/");
+        now(spare);
+        awaitCommandOfAlarm(spare);
+
+        run("targets", "replace", target, "--with", spare, "--yes", "--allow-effects=resume,interrupt", "--wait", "60");
+
+        awaitNoDoubt(spare);
+    }
+
+    @Test
+    void changeOfAServiceThatArrivesAfterItsRefusalIsTrimtabsEdit() {
+        device.refuse("no such vlan");
+        try {
+            assertThat(trimtab.run("set", "-t", "orders", "/uplink[device=" + target + "]/site", site, "--wait", "60")
+                            .text())
+                    .contains("no such vlan");
+        } finally {
+            device.behave();
+        }
+        device.configure(target, TELNET, PERMIT);
+        now(target);
+        assertThat(onDevice(target)).doesNotContain("monitoring");
+
+        run("drift", target, "--correct", "--yes");
+        await().until(() -> onDevice(target).contains("monitoring"));
+        now(target);
+
+        JsonNode newest = send("GET", url(target, "/versions"), "").at("/versions/0");
+        assertThat(newest.path("device-edits")).isEmpty();
+        assertThat(newest.path("own-edits").toString()).contains("monitoring", "uplink");
+    }
+
+    @Test
+    void valueThatSeemsToChangeByItselfIsRestoredIfItIsNamed() {
+        String text = PORT + "/description";
+        device.configure(target, text, "\"right\"");
+        String then = now(target);
+        for (int i = 1; i < 5; i++) {
+            device.configure(target, text, "\"wrong " + i + '"');
+            now(target);
+        }
+
+        assertThat(run("compare", "-t", target, then))
+                .contains("are not compared: " + text, "give its path")
+                .doesNotContain("no difference");
+        assertThat(text("go-back", target, "--at", then, "--yes"))
+                .contains("changes by itself: " + text, "give its path")
+                .doesNotContain("nothing to change");
+        assertThat(text("go-back", target, text, "--at", then, "--yes", "--wait", "60"))
+                .contains("is restored because you have named it");
+        assertThat(onDevice(target)).contains("right");
+    }
+
+    @Test
     void siteGoesBackInWavesAndADeviceWithoutADifferenceIsASuccess() {
         List<String> edited = List.of(addSwitch(""), addSwitch(""));
         edited.forEach(this::now);
@@ -342,6 +442,21 @@ class WayBackTest {
                 one.close();
             }
         }
+    }
+
+    private String[] awaitCommandOfAlarm(String name) {
+        Pattern command = Pattern.compile("'trimtab (go-back " + name + " [^']*)'");
+        Matcher found = await().until(() -> command.matcher(alarms()), Matcher::find);
+        return (found.group(1) + " --yes --allow-effects=resume --wait 60").split(" ", -1);
+    }
+
+    /** It causes no read of the device. */
+    private void awaitNoDoubt(String name) {
+        await().untilAsserted(() -> assertThat(alarms()).doesNotContain(name + " has lost most"));
+    }
+
+    private String alarms() {
+        return send("GET", "/api/v1/alarms", "").toString();
     }
 
     private static void commit(Ncclient console, String content) throws IOException {

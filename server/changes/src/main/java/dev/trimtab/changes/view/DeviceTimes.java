@@ -57,7 +57,8 @@ public record DeviceTimes(DeviceViews devices) {
     }
 
     /**
-     * Chooses the newest version of a time that is not doubted, without access control. Fails as {@link DeviceViews#require} does.
+     * Chooses the newest version of a time that is not doubted, with the changes that the device had taken by that time. It checks no
+     * rights, and fails as {@link DeviceViews#require} does.
      *
      * @param time null for the last configuration, with the changes that the device has not got yet
      * @param like has the model in which it is wanted
@@ -69,16 +70,22 @@ public record DeviceTimes(DeviceViews devices) {
         List<DeviceVersion> doubted =
                 upTo(target, asked).takeWhile(DeviceVersion::isDoubted).toList();
         ArchivedDevice device;
+        Instant found;
         if (doubted.isEmpty()) {
             device = devices.require(source, time, like.served());
+            found = device.time();
             announcement(target, asked).ifPresent(remarks::add);
         } else {
-            DeviceVersion first = doubted.getLast();
-            device = devices.require(source, first.time().minusNanos(1), like.served());
-            remarks.add("the version of " + first.time() + " has lost most of the device, and nobody has accepted it."
-                    + " So the version of " + device.time() + " is taken");
+            Instant loss = doubted.getLast().time();
+            found = archive()
+                    .lastUndoubted(target, addedBy(target), loss)
+                    .map(DeviceVersion::time)
+                    .orElse(loss.minusNanos(1));
+            ArchivedDevice good = devices.require(source, found, like.served());
+            device = time == null ? good : devices.withChanges(good, time);
+            remarks.add("the version of " + loss + " has lost most of the device, and nobody has accepted it."
+                    + " So the version of " + found + " is taken, with Trimtab's later changes");
         }
-        Instant found = device.time();
         if (time == null) {
             // A device may have died before the check that would have archived its last changes, or before it got them.
             device = devices.laterChanges().upTo(device, source);
@@ -109,7 +116,7 @@ public record DeviceTimes(DeviceViews devices) {
         Stream<DeviceVersion.Skipped> restless = upTo(target, Instant.MAX)
                 .limit(1)
                 .flatMap(newest -> archive().configuration(newest).skipped().stream())
-                .filter(one -> one.rule().equals(DeviceVersion.Skipped.RESTLESS));
+                .filter(DeviceVersion.Skipped::isRestless);
         return new ArchivedDevice(
                 device.time(),
                 device.origin(),

@@ -144,10 +144,12 @@ public record DeviceViews(Kernel kernel, PastService past, Backends backends, Ca
                                                             : problem))
                             .asException();
                 });
-        if (time == null) {
-            return version;
-        }
-        Revision confirmed = backends.archived(present.target())
+        return time == null ? version : withChanges(version, time);
+    }
+
+    /** Returns a version with the changes that its device had taken by a later time. */
+    ArchivedDevice withChanges(ArchivedDevice version, Instant time) {
+        Revision confirmed = backends.archived(version.snapshot().target())
                 .flatMap(BackendController::confirmed)
                 .map(one -> one.revision())
                 .orElse(Revision.NONE);

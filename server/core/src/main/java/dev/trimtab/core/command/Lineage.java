@@ -56,7 +56,9 @@ public record Lineage(
         /** Its source needs no consent, so delivery allows the effects that are its own. Source: ADR 239. */
         EXEMPT("exempt"),
         /** Its author has the right to take objects over. */
-        ENTITLED("entitled");
+        ENTITLED("entitled"),
+        /** It gives a spare the whole configuration of another device, so what the spare had before is not missed. */
+        REPLACES("replaces");
 
         private final String word;
 
@@ -171,6 +173,7 @@ public record Lineage(
                         + text(Mark.UNEXAMINED)
                         + text(Mark.EXEMPT)
                         + text(Mark.ENTITLED)
+                        + text(Mark.REPLACES)
                         + (merged.isEmpty()
                                 ? ""
                                 : merged.stream()

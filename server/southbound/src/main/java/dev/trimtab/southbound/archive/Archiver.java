@@ -12,6 +12,7 @@ import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.schema.SecretPaths;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
+import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.apply.UnsavedEdits;
 import dev.trimtab.southbound.backend.AnswerMemory;
 import dev.trimtab.southbound.backend.Authors;
@@ -42,7 +43,7 @@ import org.slf4j.event.Level;
  * Decides when a comparison reads all of one device, and stores the answer as a version if it is new. It keeps no configuration between two
  * comparisons. Source: ADR 201.
  *
- * <p>The thread of the comparisons calls it. Any thread may call {@link #request}, {@link #writing}, {@link #suspectsReset} and {@link #status}.
+ * <p>The thread of the comparisons calls it. Any thread may call {@link #request}, {@link #writing}, {@link #hasWritten} and {@link #status}.
  */
 public final class Archiver {
     private static final Logger log = LoggerFactory.getLogger(Archiver.class);
@@ -71,6 +72,9 @@ public final class Archiver {
 
     /** The session of the last read that has counted. */
     private volatile long session;
+
+    /** Whether the newest version was doubted at the last read. */
+    private volatile boolean isDoubted;
 
     private int failures;
 
@@ -120,7 +124,7 @@ public final class Archiver {
 
     /** Notes what the server is about to write, so that it is not taken for an edit at the device. */
     public void writing(DeliveryPlan plan) {
-        for (OwnWrites.Write write : OwnWrites.of(plan)) {
+        for (OwnWrites.Write write : OwnWrites.of(plan, context.sent())) {
             if (writes.size() < OwnWrites.MAX) {
                 writes.add(write);
             } else if (write.kind() != OwnWrites.Kind.DELETED) { // or no loss would be doubted
@@ -129,11 +133,18 @@ public final class Archiver {
         }
     }
 
-    /** Whether a comparison should follow a write, because the device has come back without some of its values. */
-    public boolean suspectsReset() {
-        return backend.session() != session
-                && writes.stream().anyMatch(one -> one.kind() == OwnWrites.Kind.REFILLED)
-                && !status().isOff();
+    /**
+     * Notes that the device has taken a write, and returns whether a comparison should follow. The write may have ended a doubt, or the
+     * device may have come back without some of its values.
+     */
+    public boolean hasWritten() {
+        boolean mayEndDoubt = isDoubted;
+        if (mayEndDoubt) {
+            request();
+        }
+        boolean suspectsReset = backend.session() != session
+                && writes.stream().anyMatch(one -> one.kind() == OwnWrites.Kind.REFILLED);
+        return (mayEndDoubt || suspectsReset) && !status().isOff();
     }
 
     /** Whether the device is known to change a value by itself. */
@@ -293,6 +304,12 @@ public final class Archiver {
                 archive.add(context.id().target(), content);
                 edits.archived(announced);
             });
+            if (read.found() != null || isDoubted) {
+                TargetId target = context.id().target();
+                isDoubted = archive.versionAt(target, context.log().addedBy(target), Instant.MAX)
+                        .filter(DeviceVersion::isDoubted)
+                        .isPresent();
+            }
         } catch (RuntimeException e) {
             fail("the version could not be stored", read.given(), e);
             return Optional.empty();

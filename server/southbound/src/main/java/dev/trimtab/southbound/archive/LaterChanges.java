@@ -32,7 +32,7 @@ public record LaterChanges(DeviceArchive archive, ChangeLog log) {
     }
 
     /**
-     * Returns the newest version of a time with the changes that the device had taken by then. Its time is that of the last such change.
+     * Returns a version with the changes that the device had taken by a later time. Its time is that of the last such change.
      *
      * @param confirmed the newest revision that the device has taken so far
      */

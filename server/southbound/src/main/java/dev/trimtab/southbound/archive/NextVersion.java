@@ -2,6 +2,7 @@ package dev.trimtab.southbound.archive;
 
 import dev.trimtab.claims.NodeKey;
 import dev.trimtab.core.authz.RulePattern;
+import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.log.archive.ArchivedDevice;
 import dev.trimtab.core.log.archive.DeviceArchive;
 import dev.trimtab.core.log.archive.DeviceVersion;
@@ -49,7 +50,7 @@ record NextVersion(
         OwnWrites writes,
         RestlessValues restless) {
     /** The nodes that one transaction has changed, with their parents. */
-    private record Change(TargetSnapshot before, TargetSnapshot after, List<Edit> edits, boolean isUndo) {}
+    private record Change(TargetSnapshot before, TargetSnapshot after, List<Edit> edits, Lineage lineage) {}
 
     /**
      * One whole read of the device.
@@ -120,6 +121,7 @@ record NextVersion(
                         && (newest.isDoubted()
                                 || last == null
                                 || others.stream().anyMatch(this::mayLose))
+                        && !(newest.isDoubted() && !own.isEmpty() && hasReplacement(changes))
                         && isDoubted(after, newest, before, own),
                 read.login(),
                 read.announced()));
@@ -179,6 +181,14 @@ record NextVersion(
             version.ownEdits().stream().filter(NextVersion::removes).forEach(edit -> written.add(edit.path()));
         }
         return false;
+    }
+
+    /** Whether the device has taken another one's place, and nothing was undone since. */
+    private static boolean hasReplacement(List<Change> changes) {
+        return changes.reversed().stream()
+                .map(Change::lineage)
+                .takeWhile(lineage -> !lineage.isUndo())
+                .anyMatch(lineage -> lineage.is(Lineage.Mark.REPLACES));
     }
 
     /** Another value of a leaf is no loss. That spares most versions the count. */
@@ -246,7 +256,7 @@ record NextVersion(
                         Nodes.written(empty, TreeEdits.reverse(one.edits())),
                         Nodes.written(empty, one.edits()),
                         one.edits(),
-                        one.lineage().isUndo()))
+                        one.lineage()))
                 .toList();
     }
 
@@ -264,6 +274,7 @@ record NextVersion(
         }
         if (touching.isEmpty()
                 && !writes.overlaps(OwnWrites.Kind.OVERWRITTEN, edit.path())
+                && !writes.overlaps(OwnWrites.Kind.RETRIED, edit.path())
                 && !(edit instanceof Edit.Put && writes.overlaps(OwnWrites.Kind.REFILLED, edit.path()))) {
             return false;
         }
@@ -274,7 +285,7 @@ record NextVersion(
             return configured == null;
         }
         if (configured == null) { // an undo gives the device its own value back
-            return !touching.isEmpty() && touching.getLast().isUndo();
+            return !touching.isEmpty() && touching.getLast().lineage().isUndo();
         }
         return isResultOf(put, at, configured);
     }

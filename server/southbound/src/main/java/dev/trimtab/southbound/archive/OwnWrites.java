@@ -5,6 +5,7 @@ import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.BackendChange;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.plan.DeliveryPlan;
+import dev.trimtab.southbound.records.SentRevisions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -26,7 +27,9 @@ record OwnWrites(Set<Write> all) {
         /** A change has deleted a node, perhaps one of others, as in a list that a service owns. */
         DELETED,
         /** A change has given the device its own values back. */
-        RETURNED
+        RETURNED,
+        /** A change that was set aside is sent again. The device has confirmed its revision before. */
+        RETRIED
     }
 
     record Write(Kind kind, Path path) {
@@ -35,7 +38,7 @@ record OwnWrites(Set<Write> all) {
         }
     }
 
-    static List<Write> of(DeliveryPlan plan) {
+    static List<Write> of(DeliveryPlan plan, SentRevisions sent) {
         List<Write> writes = new ArrayList<>();
         for (Edit drift : plan.corrected()) {
             writes.add(new Write(drift.before() == null ? Kind.REFILLED : Kind.OVERWRITTEN, drift.path()));
@@ -47,6 +50,13 @@ record OwnWrites(Set<Write> all) {
                             plan.change().replacements().stream().map(BackendChange.Replacement::path))
                     .forEach(node -> writes.add(new Write(Kind.RETURNED, node)));
         }
+        sent.confirmed()
+                .filter(device -> sent.isAltered(device.revision())
+                        && device.model().equals(plan.to().model()))
+                .ifPresent(device -> TreeParts.edits(device, sent.original(device)).stream()
+                        .map(Edit::path)
+                        .filter(plan::writes)
+                        .forEach(node -> writes.add(new Write(Kind.RETRIED, node))));
         return writes;
     }
 

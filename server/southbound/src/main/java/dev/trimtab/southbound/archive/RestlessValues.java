@@ -55,7 +55,7 @@ final class RestlessValues {
     void resume(ArchivedDevice newest, Instant now) {
         if (!hasResumed) {
             newest.skipped().stream()
-                    .filter(one -> one.rule().equals(DeviceVersion.Skipped.RESTLESS))
+                    .filter(DeviceVersion.Skipped::isRestless)
                     .forEach(one ->
                             restless.putIfAbsent(one.path(), new Seen(hash(newest.snapshot(), one.path()), now)));
         }

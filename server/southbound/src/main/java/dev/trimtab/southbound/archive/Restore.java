@@ -75,8 +75,8 @@ public record Restore(
             TargetSnapshot present, Claims claims, DeviceConfiguration found, BackendRecords records, Wanted wanted) {
         TargetSnapshot shown = found.snapshot(present);
         SetMultimap<String, Path> unrestored = LinkedHashMultimap.create();
-        TargetSnapshot goal = goal(shown, found, wanted, unrestored);
         var place = RestorePlace.of(wanted.place(), shown, wanted.version().snapshot());
+        TargetSnapshot goal = goal(shown, found, wanted, place.nodes(), unrestored);
         unrestored.values().removeIf(node -> !place.overlaps(node));
         var services = new ServiceValues(present, claims);
         TargetSnapshot device = services.in(shown);
@@ -142,18 +142,24 @@ public record Restore(
     /**
      * Returns the version to restore. Where the version has skipped a node, the device's current value is kept, since an unread node may
      * have existed.
+     *
+     * @param named the nodes that the user has named. Such a value is restored even if it seems to change by itself
      */
     private static TargetSnapshot goal(
-            TargetSnapshot device, DeviceConfiguration found, Wanted wanted, SetMultimap<String, Path> unrestored) {
+            TargetSnapshot device,
+            DeviceConfiguration found,
+            Wanted wanted,
+            Set<Path> named,
+            SetMultimap<String, Path> unrestored) {
         ArchivedDevice then = wanted.version();
         SchemaNode root = device.model().root();
         TargetSnapshot version = Nodes.with(device, then.snapshot().intended());
         Set<Path> unread = new HashSet<>();
         Map<Path, String> fixed = new HashMap<>();
         for (DeviceVersion.Skipped one : then.skipped()) {
-            if (one.isHashed() || one.rule().equals(DeviceVersion.Skipped.RESTLESS)) {
+            if (one.isHashed() || (one.isRestless() && !named.contains(one.path()))) {
                 fixed.put(one.path(), one.reason());
-            } else {
+            } else if (!one.isRestless()) {
                 unrestored.put(one.reason(), one.path());
                 unread.add(one.place(root));
             }

@@ -61,6 +61,11 @@ public record SentRevisions(
         return requireNonNull(originals.getOrDefault(sent.revision(), sent));
     }
 
+    /** Whether the backend has got a revision without some of its changes. */
+    public boolean isAltered(Revision revision) {
+        return originals.containsKey(revision);
+    }
+
     /** The configuration that the backend confirmed last; empty if all that it may hold was sent without an answer. */
     public Optional<TargetSnapshot> confirmed() {
         return Optional.ofNullable(confirmedRevision).map(byRevision::get);

@@ -214,7 +214,7 @@ public final class RoundCommands {
         Event.OfRound result = driver.write(write);
         if (result instanceof Event.Accepted) {
             audit(write.attempt(), AuditEvent.Outcome.DONE);
-            if (drivers.archiver().suspectsReset()) {
+            if (drivers.archiver().hasWritten()) {
                 runner.submit(new Event.ComparisonRequested(false));
             }
         }

@@ -15,11 +15,11 @@ import dev.trimtab.contract.transactions.DifferenceDto;
 import dev.trimtab.contract.transactions.ModelRevisionDto;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.log.archive.ArchivedDevice;
-import dev.trimtab.core.log.archive.DeviceVersion;
 import dev.trimtab.core.log.history.Transaction;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.engine.json.SecretKeys;
+import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
@@ -32,15 +32,19 @@ import io.javalin.http.Context;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What became of a target: below {@code /api/v1/targets/{target}}. */
 public record PastResource(PastService past, ReadService reads, DeviceViews devices) {
-    private static final int RESTLESS_MAX = 20;
+    private static final int NAMED_MAX = 20;
 
     /** The difference between two revisions; the second is the present one where it is left out. */
     public DifferenceDto difference(Call<?> call) {
@@ -114,31 +118,37 @@ public record PastResource(PastService past, ReadService reads, DeviceViews devi
                     .announcement(target, start)
                     .ifPresent(text -> notes.add("Before the first time, " + text + "."));
         }
-        restless(from, to).ifPresent(notes::add);
+        Set<Path> restless = restless(from, to);
+        named(restless.stream())
+                .ifPresent(paths -> notes.add("These values change by themselves, and are not compared: " + paths
+                        + ". To compare one, give its path to 'trimtab go-back --dry-run'."));
+        Map<Boolean, List<Edit>> bySkipped = difference.edits().stream()
+                .collect(Collectors.partitioningBy(edit -> from.hasSkipped(edit.path()) || to.hasSkipped(edit.path())));
+        named(bySkipped.getOrDefault(true, List.of()).stream().map(Edit::path).filter(path -> !restless.contains(path)))
+                .ifPresent(paths -> notes.add("One side has skipped these nodes, so they are not compared: " + paths + "."));
         return new DifferenceDto(
                         target.value(),
                         side(from),
                         side(to),
-                        TransactionJson.edits(difference.edits().stream()
-                                .filter(edit -> !from.hasSkipped(edit.path()) && !to.hasSkipped(edit.path()))
-                                .toList()))
+                        TransactionJson.edits(bySkipped.getOrDefault(false, List.of())))
                 .withNotes(Dtos.nullIfEmpty(notes));
     }
 
-    /** Names the visible values that change by themselves. */
-    private static Optional<String> restless(DeviceViews.View from, DeviceViews.View to) {
-        List<String> paths = Stream.of(from, to)
+    /** Returns the visible values that change by themselves. */
+    private static Set<Path> restless(DeviceViews.View from, DeviceViews.View to) {
+        return Stream.of(from, to)
                 .flatMap(side -> Optional.ofNullable(side.archived()).stream()
                         .flatMap(archived -> archived.skipped().stream())
-                        .filter(one -> one.rule().equals(DeviceVersion.Skipped.RESTLESS)
+                        .filter(one -> one.isRestless()
                                 && side.visible().visibility().visible(one.path()))
-                        .map(one -> SecretKeys.masked(side.visible().model().root(), one.path())
-                                .toString()))
-                .distinct()
-                .toList();
-        return Optional.of("These values change by themselves, and are not compared: "
-                        + String.join(", ", paths.subList(0, Math.min(RESTLESS_MAX, paths.size())))
-                        + (paths.size() > RESTLESS_MAX ? " and " + (paths.size() - RESTLESS_MAX) + " more." : "."))
+                        .map(one -> SecretKeys.masked(side.visible().model().root(), one.path())))
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    private static Optional<String> named(Stream<Path> nodes) {
+        List<String> paths = nodes.map(Path::toString).toList();
+        return Optional.of(String.join(", ", paths.subList(0, Math.min(NAMED_MAX, paths.size())))
+                        + (paths.size() > NAMED_MAX ? " and " + (paths.size() - NAMED_MAX) + " more" : ""))
                 .filter(_ -> !paths.isEmpty());
     }
 

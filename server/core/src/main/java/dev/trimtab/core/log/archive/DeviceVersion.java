@@ -71,11 +71,17 @@ public record DeviceVersion(
         /** The node does not fit the model that the version is read with. */
         public static final String OTHER_MODEL = "other-model";
 
-        /** The value changes by itself. The version has it, but it is neither compared nor restored. */
+        /** The value changes by itself. The version has it, but it is not compared, and is restored only if a user names it. */
         public static final String RESTLESS = "restless";
+
+        public static final String RESTLESS_REASON = "it changes by itself";
 
         public boolean isHashed() {
             return rule.equals(HASHED);
+        }
+
+        public boolean isRestless() {
+            return rule.equals(RESTLESS);
         }
 
         /** Returns the reason for people. It has no value, since that may be a secret. */
@@ -84,7 +90,7 @@ public record DeviceVersion(
                 case HASHED -> "the device shows only a hash";
                 case WRITE_ONLY -> "write-only secrets are not archived";
                 case OTHER_MODEL -> "it does not fit the target's present model";
-                case RESTLESS -> "it changes by itself";
+                case RESTLESS -> RESTLESS_REASON;
                 case "secret-key" -> "its key has a secret, and is not marked; see 'trimtab models secrets'";
                 case "masked" -> "the device shows a mask";
                 case "unknown-element" -> "the model does not have it";

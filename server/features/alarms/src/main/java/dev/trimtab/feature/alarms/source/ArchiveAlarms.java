@@ -154,10 +154,11 @@ public final class ArchiveAlarms implements AlarmSource {
                 .map(_ -> new Finding(
                         DOUBTED.at(Resource.of(target)),
                         Severity.MAJOR,
+                        // The time of the good version would take back what has been committed since.
                         "The device of " + target + " has lost most of its configuration"
                                 + archive.lastUndoubted(target, addedBy, Instant.MAX)
-                                        .map(good -> ". To bring the last good version back, run 'trimtab go-back "
-                                                + target + " --at " + good.time() + "'")
+                                        .map(_ -> ". To bring the last good version back with Trimtab's changes since,"
+                                                + " run 'trimtab go-back " + target + " --at now'")
                                         .orElse("")));
     }
 }
