@@ -205,8 +205,8 @@ class PastServiceTest {
     void differenceOfTwoModelsNamesWhatIsNotTheSame() {
         assertThat(edits(ADMIN, 1, 6))
                 .containsExactlyInAnyOrder(
-                        "put /box [{\"name\":\"b\",\"size\":1}]"
-                                + " [{\"name\":\"b\",\"size\":1,\"tag\":[\"y\",\"x\"],\"colour\":\"red\"}]",
+                        "delete /box[name=b]/colour \"red\"",
+                        "delete /box[name=b]/tag [\"y\",\"x\"]",
                         "put /@ {\"m:by\":\"root\"} null");
     }
 
