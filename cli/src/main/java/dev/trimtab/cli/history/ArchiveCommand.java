@@ -119,9 +119,13 @@ public final class ArchiveCommand {
                 table.row(time, "Trimtab", places(version.ownEdits()));
             }
             if (version.deviceEdits().isEmpty() && version.ownEdits().isEmpty()) {
-                boolean isOldest = all.next() == null && version.equals(all.versions().getLast());
+                boolean isOldest =
+                        all.next() == null && version.equals(all.versions().getLast());
                 String first = isOldest ? "first read" : "read with another model, and not compared";
-                table.row(time, "", version.previous() == null ? first : "only values that are skipped, hidden or undone");
+                table.row(
+                        time,
+                        "",
+                        version.previous() == null ? first : "only values that are skipped, hidden or undone");
             }
         }
         return new Lines()

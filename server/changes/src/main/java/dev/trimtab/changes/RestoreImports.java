@@ -168,10 +168,8 @@ final class RestoreImports {
 
     private boolean settle(TargetId target) {
         List<Lent> all = table.get(target.value()).orElse(List.of());
-        Set<Revision> idle = all.stream()
-                .filter(one -> !isAwaited(one))
-                .map(Lent::revision)
-                .collect(Collectors.toSet());
+        Set<Revision> idle =
+                all.stream().filter(one -> !isAwaited(one)).map(Lent::revision).collect(Collectors.toSet());
         boolean isSettled = true;
         for (Lent one : all) {
             try {

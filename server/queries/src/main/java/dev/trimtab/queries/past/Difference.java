@@ -133,7 +133,9 @@ public record Difference(VisibleTarget from, VisibleTarget to, List<Edit> edits)
         NormalizedNode empty = switch (node) {
             case DataContainerNode _ -> TreeEdits.decode(target.model(), at, "{}");
             case UserMapNode list ->
-                ImmutableNodes.newUserMapBuilder().withNodeIdentifier(list.name()).build();
+                ImmutableNodes.newUserMapBuilder()
+                        .withNodeIdentifier(list.name())
+                        .build();
             case null, default -> null;
         };
         return empty == null ? null : values(target, TreeEdits.edits(at, empty, node));

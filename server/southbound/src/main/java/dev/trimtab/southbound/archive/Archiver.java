@@ -142,8 +142,8 @@ public final class Archiver {
         if (mayEndDoubt) {
             request();
         }
-        boolean suspectsReset = backend.session() != session
-                && writes.stream().anyMatch(one -> one.kind() == OwnWrites.Kind.REFILLED);
+        boolean suspectsReset =
+                backend.session() != session && writes.stream().anyMatch(one -> one.kind() == OwnWrites.Kind.REFILLED);
         return (mayEndDoubt || suspectsReset) && !status().isOff();
     }
 

@@ -125,7 +125,8 @@ public record PastResource(PastService past, ReadService reads, DeviceViews devi
         Map<Boolean, List<Edit>> bySkipped = difference.edits().stream()
                 .collect(Collectors.partitioningBy(edit -> from.hasSkipped(edit.path()) || to.hasSkipped(edit.path())));
         named(bySkipped.getOrDefault(true, List.of()).stream().map(Edit::path).filter(path -> !restless.contains(path)))
-                .ifPresent(paths -> notes.add("One side has skipped these nodes, so they are not compared: " + paths + "."));
+                .ifPresent(paths ->
+                        notes.add("One side has skipped these nodes, so they are not compared: " + paths + "."));
         return new DifferenceDto(
                         target.value(),
                         side(from),
@@ -139,8 +140,8 @@ public record PastResource(PastService past, ReadService reads, DeviceViews devi
         return Stream.of(from, to)
                 .flatMap(side -> Optional.ofNullable(side.archived()).stream()
                         .flatMap(archived -> archived.skipped().stream())
-                        .filter(one -> one.isRestless()
-                                && side.visible().visibility().visible(one.path()))
+                        .filter(one ->
+                                one.isRestless() && side.visible().visibility().visible(one.path()))
                         .map(one -> SecretKeys.masked(side.visible().model().root(), one.path())))
                 .collect(Collectors.toCollection(LinkedHashSet::new));
     }
