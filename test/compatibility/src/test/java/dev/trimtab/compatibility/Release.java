@@ -45,7 +45,9 @@ enum Release {
     /** On the way to 0.9.0. Its administrator has a standing consent. */
     FORMAT_8("4e5a788b", 10),
     /** 0.9.0, which has format 8 too. */
-    VERSION_0_9_0("5ecdd47a", 11);
+    VERSION_0_9_0("5ecdd47a", 11),
+    /** On the way to 0.10.0. */
+    FORMAT_9("a1e1cf99", 12);
 
     private static final int BLOCK_BYTES = 1 << 16;
 

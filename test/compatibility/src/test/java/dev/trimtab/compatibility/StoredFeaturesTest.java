@@ -31,7 +31,8 @@ import org.junit.jupiter.params.provider.CsvSource;
     "VERSION_0_7_0, FOLDER",
     "VERSION_0_8_0, FOLDER",
     "FORMAT_8, FOLDER",
-    "VERSION_0_9_0, FOLDER"
+    "VERSION_0_9_0, FOLDER",
+    "FORMAT_9, FOLDER"
 })
 @SuppressWarnings("NullAway.Init") // open() sets the static fields
 @Needs("netconfd")
