@@ -13,7 +13,7 @@ BUSY_SECONDS_MAX = 3600
 
 
 class RefusedError(Exception):
-    """The system does not take this entry. Everybody who may read the entry sees the text, so name no values of others."""
+    """The system does not take this entry. All readers of the entry see the text, so name no values of others."""
 
 
 class BusyError(Exception):
