@@ -45,7 +45,7 @@ final class SharedWords {
         }
         log.atWarn()
                 .addKeyValue("target", target)
-                .addKeyValue("answer", words)
+                .addKeyValue("reason", words)
                 .log("the system's answer is withheld from a target");
         return WITHHELD;
     }
